@@ -55,8 +55,6 @@ export const COMMANDS_VERSION = 5;
 export const OLDEST_RELEASE = '0.10.0';
 /** The first release that has each command version, from 1 on. */
 export const FIRST_RELEASES: readonly string[] = ['0.4.0', '0.5.0', '0.8.0', '0.10.0', '0.11.0'];
-/** The first command version that has `recount`. */
-export const RECOUNT_VERSION = 3;
 
 /** The maximum number of tickets for one event. */
 export const MAX_CAPACITY = 1_000_000;

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { DECLINE_VERSION, isSeasonList, listEventIds } from '../../shared/domain/gate/listEvents';
+import { isSeasonList, listEventIds } from '../../shared/domain/gate/listEvents';
 import type { ListView } from '../../shared/domain/gate/lists';
+import { supports } from '../../shared/domain/site/features';
 import { FormDialog } from '../features/actions/FormDialog';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
@@ -30,7 +31,7 @@ export function ListsDialog({ ids, savedText, view, onClose }: NewEvents & { vie
       const kind = admitting.includes(list) ? 'admit' : 'decline';
       // A list has the events already if an earlier attempt was interrupted.
       const events = ids.filter((id) => !listEventIds(list).includes(id));
-      const isPossible = kind === 'admit' || view.update.commandsVersion >= DECLINE_VERSION;
+      const isPossible = kind === 'admit' || supports(view.update, 'declinedLists');
       return events.length > 0 && isPossible ? ({ kind, name: list.name, events } as const) : [];
     });
     for (const [index, action] of requests.entries()) {

@@ -3,10 +3,11 @@ import type { KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events/events';
 import { sortByDate } from '../../shared/domain/events/eventTimes';
-import { createNamesakeFinder, findPrice, PRICE_NAMES_VERSION } from '../../shared/domain/events/packagePrices';
+import { createNamesakeFinder, findPrice } from '../../shared/domain/events/packagePrices';
 import type { PackageLine, PackageSpec } from '../../shared/domain/events/packageSpec';
 import { countPackageTickets, isStillToCome } from '../../shared/domain/events/packages';
 import { toNameKey } from '../../shared/domain/names';
+import { supports } from '../../shared/domain/site/features';
 import type { CategorySpec } from '../../shared/domain/site/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { parseCount } from '../../shared/i18n/formatters';
@@ -83,7 +84,7 @@ export function readContents(form: PackageForm, view: KioskView, now: number, sa
   const toCome = allEvents.filter((event) => isStillToCome(event, now));
   const listNamesakes = createNamesakeFinder(view.events, view.update.commandsVersion);
   const matchPrice: MatchPrice = (event, line) => findPrice(event, line, listNamesakes({ tickets: [line] }, event));
-  const savesNames = view.update.commandsVersion >= PRICE_NAMES_VERSION;
+  const savesNames = supports(view.update, 'priceNames');
   const fields = listFields(saved, toCome, matchPrice, savesNames);
   // A price that no coming event has stays in the form, so that it can be taken out.
   const gone = [...form.counts.keys()]

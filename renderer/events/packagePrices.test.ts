@@ -10,8 +10,8 @@ import { ticketPackage } from '../../shared/commands/events/package.format';
 import { merge } from '../../shared/commands/handIn/merge.format';
 import { buy } from '../../shared/commands/sales/buy.format';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { NAMESAKES_VERSION, PRICE_NAMES_VERSION } from '../../shared/domain/events/packagePrices';
 import { factSchema, getFactVersion } from '../../shared/domain/handIn/facts';
+import { FEATURES } from '../../shared/domain/site/features';
 import type { CategorySpec } from '../../shared/domain/site/site';
 import { describeContents, withPackages } from '../features/stock/packages';
 import { listShortages, toPrice } from '../sell/cart';
@@ -73,7 +73,7 @@ it('a package that is already sold follows a price that gets its name, and count
 
 it('in a package without names, an id comes before a name, and a complimentary price is no match', async () => {
   const both = [RENAMED[1]![0]!, { id: 'standard', name: 'Late', price: 1 }];
-  const { type, listOffers } = open([RENAMED[0]!, both, [{ id: 'guest', name: 'Adult', price: 0, comp: true }]], NAMESAKES_VERSION);
+  const { type, listOffers } = open([RENAMED[0]!, both, [{ id: 'guest', name: 'Adult', price: 0, comp: true }]], FEATURES.namesakes);
   await type('package create duo --price 18 --tickets standard=2');
   expect(await type('buy 1 e1/package:duo')).toMatchObject({ items: [{ category: 'standard' }] });
   expect(await type('buy 1 e2/package:duo')).toMatchObject({ reason: 'unknown_category' });
@@ -81,7 +81,7 @@ it('in a package without names, an id comes before a name, and a complimentary p
 });
 
 it('until the update is finished, only the id counts, in the window as in the log', async () => {
-  const { type, listOffers, commands } = open(RENAMED, NAMESAKES_VERSION - 1);
+  const { type, listOffers, commands } = open(RENAMED, FEATURES.namesakes - 1);
   expect(await type('package create all --price 18 --tickets standard=1 --events e0,e1')).toMatchObject({ reason: 'unknown_category' });
   await type('package create duo --price 18 --tickets standard=2');
   expect([await type('buy 1 e0/package:duo'), await type('buy 1 e1/package:duo')]).toMatchObject([
@@ -124,7 +124,7 @@ describe('Adult is renamed to Senior, and a new Adult is added', () => {
     const site = open([[ADULT]]).shop;
     expect(applyOne(site, { op: 'merge', from: null, facts })).toMatchObject({ skipped: [] });
     expect(site.packages.get('duo')!.tickets).toEqual([{ category: 'adult', n: 2, name: ADULT.name }]);
-    expect(merge.getMinVersion({ facts } as never)).toBe(PRICE_NAMES_VERSION);
+    expect(merge.getMinVersion({ facts } as never)).toBe(FEATURES.priceNames);
   });
 
   it('two packages with one id and two names are sold together', async () => {
@@ -153,13 +153,13 @@ describe('Adult is renamed to Senior, and a new Adult is added', () => {
   });
 
   it('until the update is finished, no name is saved or taken', async () => {
-    const { shop, type } = await rename(PRICE_NAMES_VERSION - 1);
+    const { shop, type } = await rename(FEATURES.priceNames - 1);
     expect(shop.packages.get('duo')!.tickets).toEqual([{ category: 'adult', n: 2 }]);
     expect(await type('buy 1 e0/package:duo')).toMatchObject({ items: [{ category: 'adult' }] });
     const tickets = [{ category: 'adult', n: 1, name: 'Senior' }];
     const namesakes = [{ event: 'e0', category: 'adult', name: 'Senior', instead: 'adult' }];
-    expect(ticketPackage.getMinVersion({ action: { tickets } } as never)).toBe(PRICE_NAMES_VERSION);
-    expect(buy.getMinVersion({ namesakes } as never)).toBe(PRICE_NAMES_VERSION);
-    expect(getFactVersion({ kind: 'package', package: 'duo', value: { name: 'Duo', price: 1, tickets } })).toBe(PRICE_NAMES_VERSION);
+    expect(ticketPackage.getMinVersion({ action: { tickets } } as never)).toBe(FEATURES.priceNames);
+    expect(buy.getMinVersion({ namesakes } as never)).toBe(FEATURES.priceNames);
+    expect(getFactVersion({ kind: 'package', package: 'duo', value: { name: 'Duo', price: 1, tickets } })).toBe(FEATURES.priceNames);
   });
 });

@@ -3,8 +3,9 @@ import { findName } from '../../shared/api/orderText';
 import type { GateTicket, KioskView } from '../../shared/api/service';
 import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/gate/admit.format';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../../shared/constants';
-import { GATE_NAMES_MAX, GROUPS_VERSION } from '../../shared/domain/gate/groups';
+import { GATE_NAMES_MAX } from '../../shared/domain/gate/groups';
 import { LIST_CODE_PATTERN } from '../../shared/domain/gate/listCodes';
+import { supports } from '../../shared/domain/site/features';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery } from '../api/queries';
 import { isOffline } from '../features/stock/offline';
@@ -31,7 +32,7 @@ export function parseTicketNumber(text: string): ManualTicketRef | null {
 
 /** Whether the gate offers groups and names. Guests leave one by one. */
 export function offersGroups({ update }: KioskView, mode: GateMode): boolean {
-  return update.commandsVersion >= GROUPS_VERSION && mode !== 'out';
+  return supports(update, 'groups') && mode !== 'out';
 }
 
 /** Returns typed text if it may be a name, and otherwise undefined. */

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { CHECKS_VERSION, isReferencedKind } from '../../shared/domain/money/bankChecks';
+import { isReferencedKind } from '../../shared/domain/money/bankChecks';
 import type { Payment } from '../../shared/domain/money/payment';
+import { supports } from '../../shared/domain/site/features';
 import { namePayment } from '../../shared/i18n/checkText';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
@@ -59,7 +60,7 @@ export function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; 
         {[messages.result.sale(sale.sale), formatMoney(sale.total, currency), namePayment(sale.payment, messages)].join(' · ')}
       </p>
       <p>{messages.sales.editPaymentText}</p>
-      {view.update.commandsVersion >= CHECKS_VERSION && (
+      {supports(view.update, 'bankChecks') && (
         <Button disabled={busy} onClick={() => setReferencing(true)}>
           {messages.checks.other}
         </Button>

@@ -1,5 +1,5 @@
 import { Signature } from 'lucide-react';
-import { CHECKS_VERSION } from '../../shared/domain/money/bankChecks';
+import { supports } from '../../shared/domain/site/features';
 import { ReferenceDialog, useReference } from '../features/cash/ReferenceDialog';
 import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
@@ -14,7 +14,7 @@ export const askForReference = () => dispatch({ type: 'ask', kind: 'reference' }
 export function OtherPaymentButton() {
   const isOffered = useCheckout(
     ({ view, draft }) =>
-      view.update.commandsVersion >= CHECKS_VERSION && !isOffline(view) && totalPrice(draft.cart) > 0 && !('reference' in draft.tender),
+      supports(view.update, 'bankChecks') && !isOffline(view) && totalPrice(draft.cart) > 0 && !('reference' in draft.tender),
   );
   return (
     isOffered && (

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Amounts } from '../../shared/api/actions';
 import { computeRefund, toPaidBack } from '../../shared/domain/money/takings';
-import { REVERSALS_VERSION } from '../../shared/domain/sales/sales';
+import { supports } from '../../shared/domain/site/features';
 import { useSaleView, useView, useWholeView } from '../api/queries';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { newRequestId, useAction } from '../features/actions/useAction';
@@ -121,7 +121,7 @@ function UndoDialog({
   const { cash, card } = refund;
   const isUsed = useSaleView(sold.sale, ({ items }) => items.some(({ states }) => states.includes('used')));
   const heldFor = useSaleView(sold.sale)?.heldFor;
-  const restoresHold = useView(({ update }) => update.commandsVersion >= REVERSALS_VERSION) && heldFor !== undefined;
+  const restoresHold = useView(({ update }) => supports(update, 'reversals')) && heldFor !== undefined;
   const text = restoresHold ? messages.voiding.backOnHold(heldFor) : messages.voiding.text;
   return (
     <OnlineDialog title={messages.result.undoTitle(sold.sale)} className="question" onClose={closeQuestion}>

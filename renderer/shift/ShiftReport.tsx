@@ -6,8 +6,8 @@ import { listUnsettledSales } from '../../shared/api/actions';
 import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import { RECOUNT_VERSION } from '../../shared/constants';
 import type { BlindShiftReport, ShiftReport as Report } from '../../shared/domain/money/shifts';
+import { supports } from '../../shared/domain/site/features';
 import {
   compareWithLastCount,
   type EntryList,
@@ -57,7 +57,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   const renderList = (name: keyof typeof lists) => <Entries list={lists[name]} shift={shift} view={view} />;
   const warnings = useWarnings(shift, view);
   const [isRecounting, setRecounting] = useState(false);
-  const waitsForUpdate = view.update.commandsVersion < RECOUNT_VERSION;
+  const waitsForUpdate = !supports(view.update, 'recounts');
   const print = useCall('printShiftReport');
   const printReport = () =>
     print.mutate(shift.shift, {

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { DROP_VERSION } from '../../shared/domain/money/drops';
+import { supports } from '../../shared/domain/site/features';
 import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/cash/DrawerDialog';
 import { useNoSale } from '../features/cash/useNoSale';
@@ -88,7 +88,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
               <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
                 {messages.shift.out}
               </Button>
-              {view.update.commandsVersion >= DROP_VERSION && (
+              {supports(view.update, 'safeDrops') && (
                 <Button icon={Vault} onClick={() => setDrawerStep('drop')}>
                   {messages.safeDrop.title}
                 </Button>

@@ -11,6 +11,7 @@ import type { PackageSpec } from '../../../shared/domain/events/packageSpec';
 import { groupByPackage } from '../../../shared/domain/events/packages';
 import type { TicketCode } from '../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../shared/domain/ids';
+import { supports } from '../../../shared/domain/site/features';
 import { listKiosksIn, toKnownKey } from '../../../shared/domain/site/keys';
 import type { VenueSettings } from '../../../shared/domain/site/site';
 import type { Updates } from '../../../shared/domain/site/updates';
@@ -548,7 +549,7 @@ export class ShopState implements State {
     const reserveCount = this.maxReserves(before);
     const items = this.inventory.pools.flatMap((pool) => {
       const item = pool.recover(unseen?.find(({ event }) => event === pool.spec.id)?.n, reserveCount);
-      if (item === null || this.version < 4) return item ?? [];
+      if (item === null || !supports(this, 'withholding')) return item ?? [];
       return { ...item, origin: { ranges: [...item.ranges], margin: (pool.spec.keep ?? 0) * reserveCount } };
     });
     if (items.length > 0)

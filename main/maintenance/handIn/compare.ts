@@ -6,7 +6,7 @@
 import { listPossibleTwins } from '../../../shared/calendar/twins';
 import { parseTime } from '../../../shared/domain/events/eventTimes';
 import { type Fact, type FactOf, factSchema, getFactVersion, identifyFact, type Movement } from '../../../shared/domain/handIn/facts';
-import { DROP_VERSION } from '../../../shared/domain/money/drops';
+import { FEATURES } from '../../../shared/domain/site/features';
 import { isTimeZone } from '../../../shared/domain/site/region';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import {
@@ -64,7 +64,7 @@ export async function compareLogs(log: HandedInLog, shop: ShopState, history: Si
   const restrict = ({ fact, verdict }: FactDifference): Verdict => {
     if (!isTaken(verdict)) return verdict;
     if (!isTrusted) return 'distrusted';
-    const version = fact.kind !== 'movement' ? getFactVersion(fact) : fact.value.direction === 'drop' ? DROP_VERSION : 1;
+    const version = fact.kind !== 'movement' ? getFactVersion(fact) : fact.value.direction === 'drop' ? FEATURES.safeDrops : 1;
     return shop.commandsVersion < version ? 'awaits_update' : verdict;
   };
   const differences = comparer.differences.map((difference) => ({ ...difference, verdict: restrict(difference) }));

@@ -3,8 +3,7 @@ import type { CommandBase } from '../../../shared/commands';
 import type { HandInOutcome } from '../../../shared/commands/handIn/import.format';
 import type { OfflineSalesReport } from '../../../shared/commands/reserves/settle.format';
 import { formatOffSale, formatUncertain, type HandInChoice } from '../../../shared/commands/site/invite';
-import { MERGE_VERSION } from '../../../shared/domain/handIn/facts';
-import { WITHHOLD_VERSION } from '../../../shared/domain/reserves/withheld';
+import { supports } from '../../../shared/domain/site/features';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { findKiosk } from '../../core/formats/ledger';
 import { type Comparison, compareLogs, NO_DIFFERENCES } from './compare';
@@ -104,7 +103,7 @@ export async function enterHandIn(
   if (late !== undefined) return stop(late);
   const ofLedgers = await submitStages(plan.stages.slice(LOG_STAGES), sender, submitWithKeys);
   const isComplete = waiting.length === 0 && answer !== 'declined' && lost.sales === 0 && isTrusted(handIn, receiver);
-  const isLonger = source !== null && source.slot > completedSlot && engine.shop.commandsVersion >= MERGE_VERSION;
+  const isLonger = source !== null && source.slot > completedSlot && supports(engine.shop, 'merges');
   const refusal = ofLedgers.refusal ?? (isComplete && isLonger ? await merges.complete() : undefined);
   if (refusal !== undefined) return stop(refusal);
 
@@ -171,7 +170,7 @@ function isTrusted({ kiosk, ledgers }: HandIn, { engine }: Receiver): boolean {
 }
 
 function mayWithhold(handIn: HandIn, receiver: Receiver): boolean {
-  return receiver.engine.shop.commandsVersion >= WITHHOLD_VERSION && isTrusted(handIn, receiver);
+  return supports(receiver.engine.shop, 'withholding') && isTrusted(handIn, receiver);
 }
 
 function applyAnswer(difference: FactDifference, answer: Answer): FactDifference {

@@ -1,10 +1,12 @@
 /** Enters the facts that a comparison has found. Each command stands by itself, so a hand-in that was broken off can be repeated. */
+
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { CommandBase } from '../../../shared/commands';
-import { FACTS_PER_MERGE_MAX, MERGE_DETAILS_VERSION, type MergeDetails } from '../../../shared/commands/handIn/merge.format';
+import { FACTS_PER_MERGE_MAX, type MergeDetails } from '../../../shared/commands/handIn/merge.format';
 import { groupBy } from '../../../shared/domain/groupBy';
 import type { Fact, FactOf, Movement } from '../../../shared/domain/handIn/facts';
 import { CHECKS_PER_SHIFT_MAX } from '../../../shared/domain/money/bankChecks';
+import { supports } from '../../../shared/domain/site/features';
 import { findShiftNumber, type ShopState } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import type { Source } from './ancestry';
@@ -118,7 +120,7 @@ export class Merges {
 
   private async merge(facts: Fact[]): Promise<Refusal | undefined> {
     const { engine, buildBaseFields, submit } = this.sender;
-    const details = engine.shop.commandsVersion >= MERGE_DETAILS_VERSION && this.findDetails(facts);
+    const details = supports(engine.shop, 'mergeDetails') && this.findDetails(facts);
     const command = { op: 'merge', ...buildBaseFields(), from: this.from, facts, ...details } as const;
     const response = await submit(command);
     const result = engine.shop.findKnownResult(command);

@@ -2,10 +2,9 @@
 
 import type { KioskId } from '../../../shared/ballot';
 import { toScans } from '../../../shared/commands/gate/admit.format';
-import { BY_COUNT_VERSION } from '../../../shared/domain/gate/groups';
 import type { SaleHistory } from '../../../shared/domain/handIn/handIn';
 import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
-import { REVERSALS_VERSION } from '../../../shared/domain/sales/sales';
+import { supports } from '../../../shared/domain/site/features';
 import { findKey, type KeyRecord } from '../../../shared/domain/site/keys';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import {
@@ -154,11 +153,11 @@ class Planner {
     this.handedInIds.add(sale.sale);
     const own = shop.sales.findReported(sale);
     if (own !== null && this.waitingSales.has(sale.sale)) return;
-    const reversals = wholeHistory.reversals.filter(({ unpaid }) => !unpaid || shop.commandsVersion >= REVERSALS_VERSION);
+    const reversals = wholeHistory.reversals.filter(({ unpaid }) => !unpaid || supports(shop, 'reversals'));
     if (reversals.length < wholeHistory.reversals.length) this.notEntered.push({ kind: 'unpaid_awaits_update', sale });
     // Until the update is finished, a counted entry is entered like a scan.
     const admissions = wholeHistory.admissions.map(({ byCount, ...admission }) =>
-      byCount && shop.commandsVersion >= BY_COUNT_VERSION ? { ...admission, byCount } : admission,
+      byCount && supports(shop, 'countedEntries') ? { ...admission, byCount } : admission,
     );
     const history = { ...wholeHistory, reversals, admissions };
     const news = own === null ? history : findNewHistory(shop, own, withLateCancellation(shop, own, history));
@@ -269,7 +268,7 @@ class Planner {
  */
 function withLateCancellation(shop: ShopState, own: Sale, history: SaleHistory): SaleHistory {
   const [reversal] = history.reversals;
-  if (reversal?.status !== 'cancelled' || shop.commandsVersion < REVERSALS_VERSION || !own.isHandedIn) return history;
+  if (reversal?.status !== 'cancelled' || !supports(shop, 'reversals') || !own.isHandedIn) return history;
   const isUntouched = (claims: number, index: number) =>
     claims === 1 && !own.confirmed[index] && !own.returned[index] && findVisit(shop, own, index) === null;
   const isUnissued = own.offlineId !== undefined && own.receipts === 0 && own.claims.every(isUntouched);

@@ -6,7 +6,7 @@ import type { VoidResponse } from '../../../shared/commands/sales/void.format';
 import { REASON_LENGTH_MAX } from '../../../shared/constants';
 import { hasTakenPlace } from '../../../shared/domain/events/eventTimes';
 import { computeRefund, toPaidBack } from '../../../shared/domain/money/takings';
-import { REVERSALS_VERSION } from '../../../shared/domain/sales/sales';
+import { supports } from '../../../shared/domain/site/features';
 import { localized } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { call } from '../../api/call';
@@ -89,7 +89,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
   const isShiftClosed = useIsShiftClosed(sale, view);
   const refund = toPaidBack(booked, isWhole && sale.shift !== null && !isShiftClosed);
   const actions = useDelayedActions();
-  const isUnpaid = view.update.commandsVersion >= REVERSALS_VERSION && isNeverPaid(sale, reason, actions);
+  const isUnpaid = supports(view.update, 'reversals') && isNeverPaid(sale, reason, actions);
   const failure = isUnpaid && !refund.check ? describeFailedPayment(sale, booked, actions, view) : null;
   const owed = failure?.owed ?? findRefundDue(sale, refund, reason, actions);
   const checkElsewhere = owed.check && sale.kiosk !== view.kiosk.id ? messages.checks.inOtherDrawer(sale.kiosk) : null;

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../constants';
 import type { EventTimes } from '../../domain/events/eventTimes';
+import { FEATURES } from '../../domain/site/features';
 import { categorySchema, eventSchema, nameIdSchema, newEventSchema } from '../../domain/site/site';
 import { formatDateTime, formatMoney, type MoneyFormat, nameTimeZone, type SiteFormat } from '../../i18n/formatters';
 import {
@@ -92,9 +93,6 @@ const commandSchema = z.strictObject({
   ...recallFields,
 });
 
-/** The command version that has `realigns`. */
-export const REALIGN_VERSION = 4;
-
 export type EventAction = z.infer<typeof eventActionSchema>;
 export type EventRequest = z.infer<typeof requestSchema>;
 export type EventCommand = z.infer<typeof commandSchema>;
@@ -136,7 +134,7 @@ export const event = {
   // Making tickets valid again undoes scans, so it needs the same permission as undoing another clerk's scan.
   permission: ({ action }: EventRequest) => (action.kind === 'revalidate' ? 'clerks' : 'events'),
   refusalPhrase: 'changed',
-  getMinVersion: ({ realigns }: EventCommand) => (realigns ? REALIGN_VERSION : 1),
+  getMinVersion: ({ realigns }: EventCommand) => (realigns ? FEATURES.realigning : 1),
   requestSchema,
   commandSchema,
   help: [

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../../constants';
-import { getLinesVersion, NAMESAKES_VERSION } from '../../domain/events/packagePrices';
+import { getLinesVersion } from '../../domain/events/packagePrices';
 import { namesakeFields, packageSchema } from '../../domain/events/packageSpec';
+import { FEATURES } from '../../domain/site/features';
 import { explainIssues } from '../../domain/site/site';
 import {
   formatUnexpectedWord,
@@ -60,7 +61,7 @@ export const ticketPackage = {
   refusalPhrase: 'changed',
   getMinVersion: ({ action, namesakes }: PackageCommand) =>
     Math.max(
-      namesakes === undefined ? 1 : NAMESAKES_VERSION,
+      namesakes === undefined ? 1 : FEATURES.namesakes,
       getLinesVersion(namesakes),
       getLinesVersion('tickets' in action ? action.tickets : []),
     ),

@@ -4,11 +4,11 @@ import { CODE_LENGTH_MAX, CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '
 import { customerNameSchema } from '../../domain/events/events';
 import type { GateScope } from '../../domain/events/eventTimes';
 import { formatMissingGates, type MissingGates } from '../../domain/gate/attendance';
-import { BY_COUNT_VERSION, formatIdChecks, GROUPS_VERSION, type GroupOutcome, type NamedGuest } from '../../domain/gate/groups';
-import { OLDEST_LIST_VERSION } from '../../domain/gate/listEvents';
+import { formatIdChecks, type GroupOutcome, type NamedGuest } from '../../domain/gate/groups';
 import { listIdSchema } from '../../domain/gate/lists';
 import { saleIdSchema, saleSecretSchema } from '../../domain/ids';
 import { ticketNumberSchema } from '../../domain/reserves/reserves';
+import { FEATURES } from '../../domain/site/features';
 import { nameIdSchema } from '../../domain/site/site';
 import { formatId, formatTicketRanges } from '../../i18n/ticketText';
 import {
@@ -187,7 +187,7 @@ export const admit = {
   requestSchema,
   commandSchema,
   getMinVersion: ({ group, onOtherList }: AdmitCommand) =>
-    Math.max(group === undefined ? 1 : group.byCount ? BY_COUNT_VERSION : GROUPS_VERSION, onOtherList ? OLDEST_LIST_VERSION : 1),
+    Math.max(group === undefined ? 1 : group.byCount ? FEATURES.countedEntries : FEATURES.groups, onOtherList ? FEATURES.oldestList : 1),
   help: [
     {
       usage: 'admit <code> [--event ID]',

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { CODE_LENGTH_MAX, LIST_CODES_MAX } from '../../constants';
-import { ALIAS_VERSION, LIST_CODE_PATTERN } from '../../domain/gate/listCodes';
-import { DECLINE_VERSION, listEventIds, REPLACE_LIST_VERSION } from '../../domain/gate/listEvents';
+import { LIST_CODE_PATTERN } from '../../domain/gate/listCodes';
+import { listEventIds } from '../../domain/gate/listEvents';
 import {
   cardRulesSchema,
   LIST_DIGEST_LENGTH,
@@ -10,6 +10,7 @@ import {
   listIdSchema,
   listNameSchema,
 } from '../../domain/gate/lists';
+import { FEATURES } from '../../domain/site/features';
 import { pluralize } from '../../i18n/pluralize';
 import {
   type Options,
@@ -160,9 +161,9 @@ export const list = {
   permission: 'events',
   refusalPhrase: 'changed',
   getMinVersion({ action }: ListCommand) {
-    if (action.kind === 'stage' && action.aliases !== undefined) return ALIAS_VERSION;
-    if (action.kind === 'create' && action.replaces !== undefined) return REPLACE_LIST_VERSION;
-    return action.kind === 'decline' ? DECLINE_VERSION : 1;
+    if (action.kind === 'stage' && action.aliases !== undefined) return FEATURES.codeAliases;
+    if (action.kind === 'create' && action.replaces !== undefined) return FEATURES.replacedLists;
+    return action.kind === 'decline' ? FEATURES.declinedLists : 1;
   },
   requestSchema,
   commandSchema,

@@ -1,11 +1,9 @@
 import { z } from 'zod';
 import type { KioskId } from '../../ballot';
-import { BY_COUNT_VERSION } from '../../domain/gate/groups';
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../domain/handIn/handIn';
 import { getPaymentVersion } from '../../domain/money/bankChecks';
 import { reserveSaleSchema } from '../../domain/reserves/reserves';
-import { REVERSALS_VERSION } from '../../domain/sales/sales';
-import { PICK_UP_VERSION } from '../../domain/sales/willCall';
+import { FEATURES } from '../../domain/site/features';
 import { keyRecordSchema } from '../../domain/site/keys';
 import type { MoneyFormat } from '../../i18n/formatters';
 import { type LocalizedMessage, toEnglish } from '../../i18n/messages';
@@ -138,10 +136,10 @@ export const importLedger = {
   commandSchema,
   getMinVersion: ({ history, sale }: ImportCommand) =>
     Math.max(
-      history?.reversals.some(({ unpaid }) => unpaid) ? REVERSALS_VERSION : 1,
-      history?.admissions.some(({ byCount }) => byCount) ? BY_COUNT_VERSION : 1,
+      history?.reversals.some(({ unpaid }) => unpaid) ? FEATURES.reversals : 1,
+      history?.admissions.some(({ byCount }) => byCount) ? FEATURES.countedEntries : 1,
       getPaymentVersion(sale.payment),
-      (sale.pickUp ?? history?.handOver) === undefined ? 1 : PICK_UP_VERSION,
+      (sale.pickUp ?? history?.handOver) === undefined ? 1 : FEATURES.pickUps,
     ),
   help: [
     {

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { listNameSchema } from '../../domain/gate/lists';
-import { type Fact, factSchema, getFactVersion, MERGE_VERSION } from '../../domain/handIn/facts';
+import { type Fact, factSchema, getFactVersion } from '../../domain/handIn/facts';
 import { toPublicFacts } from '../../domain/handIn/publicFacts';
 import { saleIdSchema, shiftNumberSchema } from '../../domain/ids';
 import { CHECKS_PER_SHIFT_MAX } from '../../domain/money/bankChecks';
 import { centsSchema } from '../../domain/money/payment';
+import { FEATURES } from '../../domain/site/features';
 import { type AppliedResult, defineLogView, type EntryDefinition } from '../definition';
 import { commandFields, countSchema } from '../fields.format';
 
@@ -14,9 +15,6 @@ export const FACTS_PER_MERGE_MAX = 400;
 /** How much of a state hash a hand-in carries for each slot, in hexadecimal digits. */
 export const SHORT_HASH_LENGTH = 16;
 export const shortHashSchema = z.string().regex(new RegExp(`^[0-9a-f]{${SHORT_HASH_LENGTH}}$`));
-
-/** The command version from which a `merge` can have these details. */
-export const MERGE_DETAILS_VERSION = 5;
 
 const detailsSchema = z.strictObject({
   /** For the log's text: the name of the facts' list, the number of their shift, and whether their clerk or package is new. */
@@ -66,7 +64,7 @@ export const merge = {
   commandSchema,
   getMinVersion: ({ facts, listName, shift, isNew, withdrawnChecks }: MergeCommand) =>
     Math.max(
-      (listName ?? shift ?? isNew ?? withdrawnChecks) === undefined ? MERGE_VERSION : MERGE_DETAILS_VERSION,
+      (listName ?? shift ?? isNew ?? withdrawnChecks) === undefined ? FEATURES.merges : FEATURES.mergeDetails,
       ...facts.map(getFactVersion),
     ),
   logView: defineLogView({

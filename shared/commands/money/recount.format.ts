@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { REASON_LENGTH_MAX, RECOUNT_VERSION } from '../../constants';
+import { REASON_LENGTH_MAX } from '../../constants';
 import { shiftNumberSchema } from '../../domain/ids';
-import { CHECKS_VERSION } from '../../domain/money/bankChecks';
 import { centsSchema, namedChecksSchema, tickedChecksSchema } from '../../domain/money/payment';
 import type { DrawerCount } from '../../domain/money/shifts';
+import { FEATURES } from '../../domain/site/features';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '../../terminal/parsing';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, requestFields } from '../fields.format';
@@ -41,7 +41,7 @@ export const recount = {
   op: 'recount',
   permission: 'clerks',
   refusalPhrase: 'changed',
-  getMinVersion: ({ checks }: RecountCommand) => (checks === undefined ? RECOUNT_VERSION : CHECKS_VERSION),
+  getMinVersion: ({ checks }: RecountCommand) => (checks === undefined ? FEATURES.recounts : FEATURES.bankChecks),
   requestSchema,
   commandSchema,
   help: [

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { REASON_LENGTH_MAX } from '../../constants';
 import { isGeneratedRequestId, SHIFT_NUMBER_MAX, shiftNumberSchema } from '../../domain/ids';
-import { CHECKS_PER_SHIFT_MAX, CHECKS_VERSION } from '../../domain/money/bankChecks';
-import { DROP_VERSION } from '../../domain/money/drops';
+import { CHECKS_PER_SHIFT_MAX } from '../../domain/money/bankChecks';
 import { centsSchema, namedChecksSchema, tickedChecksSchema } from '../../domain/money/payment';
 import type { DrawerCount } from '../../domain/money/shifts';
+import { FEATURES } from '../../domain/site/features';
 import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
 import { formatZNumber } from '../../i18n/ticketText';
 import {
@@ -81,7 +81,7 @@ export const shift = {
   },
   refusalPhrase: 'changed',
   getMinVersion: ({ action }: ShiftCommand) =>
-    action.kind === 'drop' ? DROP_VERSION : action.kind === 'close' && action.checks !== undefined ? CHECKS_VERSION : 1,
+    action.kind === 'drop' ? FEATURES.safeDrops : action.kind === 'close' && action.checks !== undefined ? FEATURES.bankChecks : 1,
   requestSchema,
   commandSchema,
   help: [

@@ -8,8 +8,8 @@ import {
   type NumberRanges,
   numberRangeSchema,
   WITHHOLD_RANGES_MAX,
-  WITHHOLD_VERSION,
 } from '../../domain/reserves/withheld';
+import { FEATURES } from '../../domain/site/features';
 import { nameIdSchema } from '../../domain/site/site';
 import { withheld as texts } from '../../i18n/en/withheld';
 import { formatId, parseId } from '../../i18n/ticketText';
@@ -64,7 +64,7 @@ export const withhold = {
   op: 'withhold',
   permission: 'kiosks',
   refusalPhrase: 'changed',
-  getMinVersion: () => WITHHOLD_VERSION,
+  getMinVersion: () => FEATURES.withholding,
   requestSchema,
   commandSchema,
   help: [

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
 import { customerNameSchema } from '../../domain/events/events';
-import { getLinesVersion, NAMESAKES_VERSION } from '../../domain/events/packagePrices';
+import { getLinesVersion } from '../../domain/events/packagePrices';
 import { namesakeFields, type SoldPackage } from '../../domain/events/packageSpec';
 import { PACKAGE_PREFIX, toPackageId } from '../../domain/events/packages';
 import { isGeneratedRequestId, saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../../domain/ids';
@@ -9,7 +9,7 @@ import { getPaymentVersion, isReferencedKind } from '../../domain/money/bankChec
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../../domain/money/payment';
 import type { TicketNumbers } from '../../domain/reserves/reserves';
 import { type SoldItem, withTicketNumbers } from '../../domain/sales/sales';
-import { PICK_UP_VERSION } from '../../domain/sales/willCall';
+import { FEATURES } from '../../domain/site/features';
 import { nameIdSchema } from '../../domain/site/site';
 import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
 import { formatId, formatTickets } from '../../i18n/ticketText';
@@ -141,9 +141,9 @@ export const buy = {
   refusalPhrase: 'sold',
   getMinVersion: ({ namesakes, pickUp, host, payment }: BuyCommand) =>
     Math.max(
-      namesakes === undefined ? 1 : NAMESAKES_VERSION,
+      namesakes === undefined ? 1 : FEATURES.namesakes,
       getLinesVersion(namesakes),
-      (pickUp ?? host) === undefined ? 1 : PICK_UP_VERSION,
+      (pickUp ?? host) === undefined ? 1 : FEATURES.pickUps,
       getPaymentVersion(payment),
     ),
   requestSchema,

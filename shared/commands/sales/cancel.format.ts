@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../../domain/ids';
-import { type ItemTickets, REVERSALS_VERSION, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
+import { type ItemTickets, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
+import { FEATURES } from '../../domain/site/features';
 import { formatId, formatTickets } from '../../i18n/ticketText';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitOptions } from '../../terminal/parsing';
 import { quote } from '../../terminal/typedText';
@@ -42,7 +43,7 @@ export const cancel = {
     return pending.clerk === context.id ? 'clerk' : 'clerks';
   },
   refusalPhrase: 'cancelled',
-  getMinVersion: ({ restoresHold }: CancelCommand) => (restoresHold ? REVERSALS_VERSION : 1),
+  getMinVersion: ({ restoresHold }: CancelCommand) => (restoresHold ? FEATURES.reversals : 1),
   requestSchema,
   commandSchema,
   help: [

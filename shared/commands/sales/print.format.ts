@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../../domain/ids';
-import { PICK_UP_VERSION } from '../../domain/sales/willCall';
+import { FEATURES } from '../../domain/site/features';
 import { formatId } from '../../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import {
@@ -64,7 +64,7 @@ export const print = {
   // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
   refusalPhrase: 'printed',
-  getMinVersion: ({ handOver }: PrintCommand) => (handOver ? PICK_UP_VERSION : 1),
+  getMinVersion: ({ handOver }: PrintCommand) => (handOver ? FEATURES.pickUps : 1),
   requestSchema,
   commandSchema,
   formatResponse: ({ sale, copies }: PrintResponse) => `sale ${formatId(sale)}: ${copies.length} claimed for the printer`,

@@ -3,7 +3,8 @@ import { REASON_LENGTH_MAX } from '../../constants';
 import { saleIdSchema, shiftNumberSchema } from '../../domain/ids';
 import { centsSchema } from '../../domain/money/payment';
 import type { Refund } from '../../domain/money/takings';
-import { type ItemTickets, REVERSALS_VERSION, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
+import { type ItemTickets, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
+import { FEATURES } from '../../domain/site/features';
 import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
 import { formatId, formatTickets } from '../../i18n/ticketText';
 import {
@@ -76,7 +77,7 @@ export const voidSale = {
     return hasPastTicket(sale, tickets) ? 'clerks' : 'void';
   },
   refusalPhrase: 'undone',
-  getMinVersion: ({ unpaid, restoresHold }: VoidCommand) => (unpaid || restoresHold ? REVERSALS_VERSION : 1),
+  getMinVersion: ({ unpaid, restoresHold }: VoidCommand) => (unpaid || restoresHold ? FEATURES.reversals : 1),
   requestSchema,
   commandSchema,
   help: [

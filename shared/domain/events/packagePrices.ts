@@ -1,14 +1,10 @@
 /** Which price of an event a package means: the one with the name that it has saved, or else with its id, or else with a name of that id. */
 
-// The page loads this file at start-up, so it must not import schemas.
 import { toNameKey } from '../names';
+// The page loads this file at start-up, so it must not import schemas.
+import { FEATURES, supports } from '../site/features';
 import type { CategorySpec } from '../site/site';
 import type { Namesake, PackageLine, PackageSpec } from './packageSpec';
-
-/** The command version that has the field `namesakes`. Before it, only the id counts. */
-export const NAMESAKES_VERSION = 4;
-/** The command version in which a package's lines have the names of their prices. */
-export const PRICE_NAMES_VERSION = 5;
 
 type Contents = Pick<PackageSpec, 'tickets'>;
 type Line = Omit<PackageLine, 'n'>;
@@ -19,7 +15,7 @@ export interface PricedEvent<Category extends CategorySpec = CategorySpec> {
 
 /** Returns the command version that a package's lines, or the namesakes for them, need. */
 export function getLinesVersion(lines: readonly Line[] = []): number {
-  return lines.some(({ name }) => name !== undefined) ? PRICE_NAMES_VERSION : 1;
+  return lines.some(({ name }) => name !== undefined) ? FEATURES.priceNames : 1;
 }
 
 /** Returns the price that an event sells to everybody for a line of a package. */
@@ -55,7 +51,7 @@ export function createNamesakeFinder(siteEvents: readonly PricedEvent[], command
   };
   return ({ tickets }: { readonly tickets: readonly Line[] }, event: PricedEvent): Namesake[] =>
     tickets.flatMap((line) => {
-      if (commandsVersion < NAMESAKES_VERSION) return [];
+      if (!supports({ commandsVersion }, 'namesakes')) return [];
       const { category, name } = line;
       const plain = findPrice(event, line);
       const price =

@@ -1,11 +1,5 @@
 /** A group is the tickets that one sale has for one event. A gate can admit them, or a number of them, with one request. */
 
-/** The command version from which one `admit` can stand for several tickets. */
-export const GROUPS_VERSION = 4;
-
-/** The command version from which the entries of a group move to other tickets; see `countedEntries.ts`. */
-export const BY_COUNT_VERSION = 5;
-
 /** The most sales that the gate lists for a name. */
 export const GATE_NAMES_MAX = 12;
 

@@ -3,9 +3,6 @@
 import { hasTicketForm } from './codes';
 import type { CardRule } from './lists';
 
-/** The version of the commands from which a code can have an alias: its spelling with a number format. */
-export const ALIAS_VERSION = 5;
-
 export const LIST_CODE_LENGTH_MIN = 5;
 /** A code has 5 to 256 printable ASCII characters and no space. So a column of names, or of row numbers, is no column of codes. */
 export const LIST_CODE_PATTERN = new RegExp(`^[!-~]{${LIST_CODE_LENGTH_MIN},256}$`);

@@ -4,15 +4,6 @@ import type { EventState } from '../events/events';
 import { isOver } from '../events/eventTimes';
 import type { GuestList, ListView } from './lists';
 
-/** The first command version whose log keeps a manager's "not for this event". */
-export const DECLINE_VERSION = 4;
-
-/** The first command version in which every gate takes the oldest list that has a code, and a scan can say that it is on another one. */
-export const OLDEST_LIST_VERSION = 5;
-
-/** The first command version in which a new list can replace one whose key is lost. */
-export const REPLACE_LIST_VERSION = 5;
-
 /** Returns the ids of the events that a list admits to. */
 export function listEventIds({ events }: Pick<GuestList, 'events'>): string[] {
   return events.flatMap(({ event, removed }) => (removed ? [] : event));

@@ -2,6 +2,7 @@
  * A *fact* is the smallest part of a state that two logs can disagree about, such as one price or one clerk's PIN. A hand-in carries its
  * log's facts, and the `merge` command enters them. A fact that a state lacks has the value null.
  */
+
 import { z } from 'zod';
 import { kioskIdSchema } from '../../ballot';
 import { LATEST_TIME, LIST_CARD_RULES_MAX, LIST_EVENTS_MAX, MAX_CAPACITY, MAX_TICKETS_PER_BUY, REASON_LENGTH_MAX } from '../../constants';
@@ -10,17 +11,13 @@ import { pinHashSchema } from '../clerks/pinHash';
 import { holdSchema } from '../events/events';
 import { getLinesVersion } from '../events/packagePrices';
 import { packageSchema } from '../events/packageSpec';
-import { BY_COUNT_VERSION } from '../gate/groups';
-import { ALIAS_VERSION } from '../gate/listCodes';
 import { cardRuleSchema, LIST_DIGEST_LENGTH, listIdSchema, listNameSchema } from '../gate/lists';
 import { newClerkSchema, requestIdSchema, saleIdSchema, saleSecretSchema } from '../ids';
 import { PAYMENT_KINDS } from '../money/money';
 import { centsSchema, MAX_AMOUNT_CENTS, paymentSchema, tickedChecksSchema } from '../money/payment';
 import { ticketNumberSchema } from '../reserves/reserves';
+import { FEATURES } from '../site/features';
 import { categorySchema, nameIdSchema, newEventSchema, newIsoTimeSchema, venueSettingsSchema } from '../site/site';
-
-/** The command version from which a log can take facts. */
-export const MERGE_VERSION = 4;
 
 const fact = <Kind extends string, Key extends z.ZodRawShape, Value extends z.ZodType>(kind: Kind, key: Key, value: Value) =>
   z.strictObject({ kind: z.literal(kind), ...key, value });
@@ -137,9 +134,9 @@ export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 /** Returns the command version that the log needs to take a fact. */
 export function getFactVersion(fact: Fact): number {
-  if (fact.kind === 'code' && fact.alias !== undefined) return ALIAS_VERSION;
-  if ((fact.kind === 'visit' || fact.kind === 'guest') && fact.value?.byCount) return BY_COUNT_VERSION;
-  return Math.max(MERGE_VERSION, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);
+  if (fact.kind === 'code' && fact.alias !== undefined) return FEATURES.codeAliases;
+  if ((fact.kind === 'visit' || fact.kind === 'guest') && fact.value?.byCount) return FEATURES.countedEntries;
+  return Math.max(FEATURES.merges, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);
 }
 
 /** Returns a text that is the same for two facts if they are about the same thing. */

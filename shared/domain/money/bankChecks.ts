@@ -1,8 +1,7 @@
 // Checks and invoices. Amounts are in cents. The page loads this file at start-up, so it must not import schemas.
+import { FEATURES } from '../site/features';
 import type { PaymentKind } from './money';
 
-/** The command version from which a sale can be paid by check or put on invoice. */
-export const CHECKS_VERSION = 4;
 export const REFERENCE_LENGTH_MAX = 60;
 /** Closing a shift names each check that is there. */
 export const CHECKS_PER_SHIFT_MAX = 200;
@@ -17,7 +16,7 @@ export function isReferencedKind(kind: string | undefined): kind is ReferencedKi
 
 /** Returns the command version that a payment needs. */
 export function getPaymentVersion(payment: { readonly kind: PaymentKind } | undefined): number {
-  return isReferencedKind(payment?.kind) ? CHECKS_VERSION : 1;
+  return isReferencedKind(payment?.kind) ? FEATURES.bankChecks : 1;
 }
 
 /** A sale that was paid by check or put on invoice. `cents` is its whole total, whatever was refunded. */

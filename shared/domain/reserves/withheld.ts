@@ -3,8 +3,6 @@ import { kioskIdSchema } from '../../ballot';
 import { MAX_CAPACITY } from '../../constants';
 import { reserveIdSchema } from '../ids';
 
-/** The first command version that has `withhold`. */
-export const WITHHOLD_VERSION = 4;
 /** With so many ranges in all, a command fits into a page even if it names every event. */
 export const WITHHOLD_RANGES_MAX = 5_000;
 

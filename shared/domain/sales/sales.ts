@@ -1,9 +1,6 @@
 import type { KioskId, Slot } from '../../ballot';
 import type { SaleExtras } from './saleExtras';
 
-/** The command version from which a hold can be restored, and a refund can say that the payment failed. */
-export const REVERSALS_VERSION = 4;
-
 /** What an undo or a cancellation has put back on hold. */
 export interface RestoredHold {
   readonly hold: string;

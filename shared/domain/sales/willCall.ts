@@ -3,9 +3,6 @@ import { formatId } from '../../i18n/ticketText';
 import type { Hold } from '../events/events';
 import type { SearchRow } from './search';
 
-/** The command version from which a sale can be kept for pick-up. */
-export const PICK_UP_VERSION = 4;
-
 /** Where and when a sale that was kept for pick-up has reached its guest. */
 export interface PickedUp {
   /** Whether its tickets were printed first, or its guest was checked in without them. */

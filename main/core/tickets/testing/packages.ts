@@ -1,4 +1,4 @@
-import { PRICE_NAMES_VERSION } from '../../../../shared/domain/events/packagePrices';
+import { supports } from '../../../../shared/domain/site/features';
 import type { Random } from '../../../simulator/random';
 import type { CommandBody } from '../../engine';
 import type { ShopState } from '../shopState';
@@ -19,7 +19,7 @@ export function drawPackageCommand(random: Random, { packages, commandsVersion }
     return { op: 'buy', items, packages: orders, ...(random.chance(0.1) && { expectsTickets: random.int(2, 4) }) };
   }
   // The name may be that of another price, or of none.
-  const saved = commandsVersion >= PRICE_NAMES_VERSION && random.chance(0.4) && { name: random.pick(['Adult', 'Child', 'Senior']) };
+  const saved = supports({ commandsVersion }, 'priceNames') && random.chance(0.4) && { name: random.pick(['Adult', 'Child', 'Senior']) };
   const adults = { category: 'adult', n: random.chance(0.05) ? 100 : random.int(1, 2), ...saved };
   const tickets = random.chance(0.5) ? [adults] : [{ category: random.chance(0.1) ? 'vip' : 'child', n: random.int(1, 2) }, adults];
   const price = random.pick([0, 1, 1_000, 2_999, 10_001]);

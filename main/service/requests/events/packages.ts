@@ -4,10 +4,11 @@ import { refusalFactory } from '../../../../shared/api/responses';
 import type { BuyRequest } from '../../../../shared/commands/sales/buy.format';
 import { MAX_TICKETS_PER_BUY } from '../../../../shared/constants';
 import { sortByDate } from '../../../../shared/domain/events/eventTimes';
-import { createNamesakeFinder, findMissingLine, findPrice, PRICE_NAMES_VERSION } from '../../../../shared/domain/events/packagePrices';
+import { createNamesakeFinder, findMissingLine, findPrice } from '../../../../shared/domain/events/packagePrices';
 import type { Namesake, PackageLine } from '../../../../shared/domain/events/packageSpec';
 import { isStillToCome } from '../../../../shared/domain/events/packages';
 import { findCaseTwin, toNameKey } from '../../../../shared/domain/names';
+import { supports } from '../../../../shared/domain/site/features';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
 import type { ShopState } from '../../../core/tickets';
 import { copyFields, type Handler } from '../handler';
@@ -39,7 +40,7 @@ export const ticketPackage: Handler<'package'> = {
       const name = line.name ?? saved?.name ?? names.find((other) => toNameKey(other) === toNameKey(line.category)) ?? names[0];
       return name === undefined ? line : { ...line, name };
     };
-    const named = shop.commandsVersion < PRICE_NAMES_VERSION ? action.tickets : action.tickets?.map(addName);
+    const named = !supports(shop, 'priceNames') ? action.tickets : action.tickets?.map(addName);
     const tickets = named ?? current?.tickets ?? [];
     // A package for any one event needs only one that fits.
     const fitting = ids

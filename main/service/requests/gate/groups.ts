@@ -5,8 +5,9 @@ import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import { type AdmitCommand, type AdmitRequest, isForGroup } from '../../../../shared/commands/gate/admit.format';
 import { OPERATOR } from '../../../../shared/domain/clerks/clerks';
 import { gateAcceptsEvent, isOver } from '../../../../shared/domain/events/eventTimes';
-import { BY_COUNT_VERSION, countIdChecks, GATE_NAMES_MAX, GROUPS_VERSION } from '../../../../shared/domain/gate/groups';
+import { countIdChecks, GATE_NAMES_MAX } from '../../../../shared/domain/gate/groups';
 import type { Admission } from '../../../../shared/domain/sales/sales';
+import { supports } from '../../../../shared/domain/site/features';
 import { messageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { findTicketIndex, formatSaleId, listSecrets, type Sale } from '../../../core/tickets';
@@ -51,7 +52,7 @@ export function buildGroupScan(
   const id = name === undefined ? ticket!.sale! : resolveName(name, scan, engine, earlierSale);
   if (typeof id !== 'string') return id;
   const sale = engine.ledger.findSale(id);
-  if (sale === null || (count === undefined && engine.shop.commandsVersion < GROUPS_VERSION)) return null;
+  if (sale === null || (count === undefined && !supports(engine.shop, 'groups'))) return null;
   const sold = [...new Set(sale.items.map(({ pool }) => pool.spec.id))].filter((event) => event === (ticket?.event ?? event));
   if (sold.length === 0) return null;
   const paper = name === undefined ? (ticket!.replacement ?? 0) : null;
@@ -79,7 +80,7 @@ export function buildGroupScan(
 
 /** Lists the groups that the gate offers for a typed sale number or name. A sale's only ticket is already listed by its number. */
 export function listGateGroups(query: GroupQuery, scan: Gate, engine: EngineReader): GateGroup[] {
-  if (engine.shop.commandsVersion < GROUPS_VERSION) return [];
+  if (!supports(engine.shop, 'groups')) return [];
   const ids =
     'name' in query ? searchNames(query.name, scan, engine, GATE_NAMES_MAX).map(({ sale }) => sale) : listSaleIds(query.sale, engine);
   return ids
@@ -134,7 +135,7 @@ function toCommand(
   const chosen = (scan.action === 'in' ? ordered : listLastAdmitted(members, scan.kiosk)).slice(0, count);
   const toTickets = (some: readonly Member[]) => some.map(({ number, secret }) => ({ number, secret }));
   const spares = ordered.filter((member) => !chosen.includes(member));
-  const byCount = scan.action === 'in' && shop.commandsVersion >= BY_COUNT_VERSION;
+  const byCount = scan.action === 'in' && supports(shop, 'countedEntries');
   const group = {
     tickets: toTickets(chosen),
     spares: toTickets(spares),

@@ -1,6 +1,7 @@
 // The digests by which the log knows the codes of an import. A code that a list has had in another spelling stays that code, and so stays used.
 
-import { ALIAS_VERSION, foldCode, listCases, normalizeCode } from '../../../../shared/domain/gate/listCodes';
+import { foldCode, listCases, normalizeCode } from '../../../../shared/domain/gate/listCodes';
+import { supports } from '../../../../shared/domain/site/features';
 import { mapAll } from '../../../lib/visitAll';
 import type { HandlerDeps } from '../handler';
 
@@ -40,7 +41,7 @@ export async function digestCodes(list: string, file: FileCodes, { engine, links
     const number = plain === undefined ? null : (lists.findNumber(list, own) ?? findFormer(plain));
     const digest = number === null ? own : lists.readDigest(number);
     // Until the update is finished, such a code stays as the list has it.
-    return { digest, alias: commandsVersion < ALIAS_VERSION ? digest : own };
+    return { digest, alias: !supports({ commandsVersion }, 'codeAliases') ? digest : own };
   });
 }
 

@@ -1,8 +1,8 @@
 import type { AdmitCommand } from '../../../../shared/commands/gate/admit.format';
 import { gateAcceptsEvent, sortByDate } from '../../../../shared/domain/events/eventTimes';
 import { listCases, listSpellings, normalizeCode } from '../../../../shared/domain/gate/listCodes';
-import { OLDEST_LIST_VERSION } from '../../../../shared/domain/gate/listEvents';
 import type { GuestList } from '../../../../shared/domain/gate/lists';
+import { supports } from '../../../../shared/domain/site/features';
 import { listEventIds, type Scan } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 
@@ -42,7 +42,7 @@ export function findListTickets(readings: readonly string[], isTyped: boolean, g
 /** Reports whether a used code has left its list, but is on another one. A gate that is cut off can't know, and so assumes that it has. */
 function needsOtherList(ticket: ListTicket, tickets: readonly ListTicket[], { engine }: HandlerDeps): boolean {
   const { lists, commandsVersion } = engine.shop;
-  if (commandsVersion < OLDEST_LIST_VERSION || tickets.length === 1) return false;
+  if (!supports({ commandsVersion }, 'oldestList') || tickets.length === 1) return false;
   const isOnList = ({ list, event, number }: ListTicket) => lists.isListed(number) && listEventIds(lists.get(list)!).includes(event);
   if (engine.isOnline && isOnList(ticket)) return false;
   const isOnOther = tickets.some((other) => other.event === ticket.event && other.list !== ticket.list && isOnList(other));
@@ -104,7 +104,7 @@ function listDeciding<T extends ListTicket>(tickets: readonly T[], deps: Handler
   if (listed.length === 0) return tickets;
   const { current } = shop.lists;
   // Until the update is finished, some gates may run a release that prefers a list that takes places.
-  const isByAge = shop.commandsVersion >= OLDEST_LIST_VERSION;
+  const isByAge = supports(shop, 'oldestList');
   const mayHaveCode = (list: GuestList) =>
     lacksKey(list, deps) && listEventIds(list).includes(listed[0]!.event) && !(isByAge && deps.links.listKeys.isLost(list.id));
   const first = (isByAge ? current : current.toSorted((a, b) => Number(b.takesPlaces) - Number(a.takesPlaces))).find(

@@ -6,8 +6,8 @@ import type { Command } from '../../../../shared/commands';
 import type { AdmitRequest } from '../../../../shared/commands/gate/admit.format';
 import { type ListCommand, type ListRequest, list as listDefinition } from '../../../../shared/commands/gate/list.format';
 import { COMMANDS_VERSION, DAY_MS, HOUR_MS } from '../../../../shared/constants';
-import { ALIAS_VERSION } from '../../../../shared/domain/gate/listCodes';
 import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/gate/lists';
+import { FEATURES } from '../../../../shared/domain/site/features';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { Ledger, listUsedNumbers, ShopState } from '../../../core/tickets';
@@ -330,7 +330,7 @@ describe('a code that a list has had without its number format', () => {
 
   it('stays as it is until the update is finished', async () => {
     const { shop, deps, importList, scan } = openSite();
-    vi.spyOn(shop, 'commandsVersion', 'get').mockReturnValue(ALIAS_VERSION - 1);
+    vi.spyOn(shop, 'commandsVersion', 'get').mockReturnValue(FEATURES.codeAliases - 1);
     await importList('Students', PLAIN);
     expect(await importList('Students', SHOWN, OPTIONS)).toMatchObject({ ok: true, added: 0, removed: 0 });
     expect(await previewImport({ name: 'Students', codes: SHOWN, ...OPTIONS }, deps)).toMatchObject({ keepsUnformatted: true });

@@ -10,9 +10,10 @@ import {
   type ListRequest,
 } from '../../../../shared/commands/gate/list.format';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
-import { ALIAS_VERSION, foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/gate/listCodes';
-import { isPast, REPLACE_LIST_VERSION } from '../../../../shared/domain/gate/listEvents';
+import { foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/gate/listCodes';
+import { isPast } from '../../../../shared/domain/gate/listEvents';
 import type { GuestList } from '../../../../shared/domain/gate/lists';
+import { supports } from '../../../../shared/domain/site/features';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
 import { sha256 } from '../../../lib/hash';
@@ -214,7 +215,7 @@ async function planImport(request: Import, known: ListDigests | undefined, deps:
   const namesake = lists.findByName(request.name);
   const name = namesake?.name ?? request.name;
   const isLost = namesake !== undefined && deps.links.listKeys.isLost(namesake.id);
-  if (isLost && shop.commandsVersion < REPLACE_LIST_VERSION) return refuse('cannot_check', messageFields('list_awaits_update', name));
+  if (isLost && !supports(shop, 'replacedLists')) return refuse('cannot_check', messageFields('list_awaits_update', name));
   const [current, replaced] = isLost ? [undefined, namesake] : [namesake, undefined];
   const { takesPlaces, events: wanted } = resolveSettings(request, namesake);
   const events = replaced === undefined ? wanted : withoutPastEvents(wanted, replaced, deps);
@@ -271,7 +272,7 @@ async function planImport(request: Import, known: ListDigests | undefined, deps:
     isLargeRemoval: removed > LARGE_REMOVAL_SHARE * oldCount,
     ...(replaces && { replaces }),
   };
-  const keepsUnformatted = current !== undefined && request.unformatted !== undefined && shop.commandsVersion < ALIAS_VERSION;
+  const keepsUnformatted = current !== undefined && request.unformatted !== undefined && !supports(shop, 'codeAliases');
   const notes = { overlaps, ...(keepsUnformatted && { keepsUnformatted }) };
   return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, ...notes };
 }

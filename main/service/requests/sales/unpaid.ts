@@ -4,7 +4,7 @@ import type { CancelCommand } from '../../../../shared/commands/sales/cancel.for
 import type { VoidCommand } from '../../../../shared/commands/sales/void.format';
 import { hasTakenPlace } from '../../../../shared/domain/events/eventTimes';
 import { computeTakings } from '../../../../shared/domain/money/takings';
-import { REVERSALS_VERSION } from '../../../../shared/domain/sales/sales';
+import { supports } from '../../../../shared/domain/site/features';
 import { sha256 } from '../../../lib/hash';
 import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import { getVenueSettings } from '../../status/status';
@@ -13,7 +13,7 @@ import { toAttempt } from '../submitter';
 
 /** Returns the `restoresHold` field of an undo or a cancellation, or nothing until the update is finished. */
 export function buildRestoringField({ engine }: HandlerDeps): { restoresHold?: true } {
-  return engine.shop.commandsVersion < REVERSALS_VERSION ? {} : { restoresHold: true };
+  return !supports(engine.shop, 'reversals') ? {} : { restoresHold: true };
 }
 
 /**
@@ -25,7 +25,7 @@ export async function refundUnpaid(cancellation: CancelCommand, deps: HandlerDep
   const { engine, submitter, cards, driver } = deps;
   const { requestId, target, clerk } = cancellation;
   const id = `unpaid:${sha256(requestId, 'base64url')}`;
-  if (engine.shop.commandsVersion < REVERSALS_VERSION || cards.find(target) === undefined) return null;
+  if (!supports(engine.shop, 'reversals') || cards.find(target) === undefined) return null;
   if (engine.isTimeInDoubt && !(await driver.confirm())) return tryAgain(cancellation);
   const sale = engine.shop.findSaleByRequest(target);
   if (sale === null) return null;

@@ -3,7 +3,8 @@ import type { WithholdAction, WithholdCommand, WithholdResult } from '../../../.
 import type { CommandResult } from '../../../../../shared/commands/results.format';
 import { groupBy } from '../../../../../shared/domain/groupBy';
 import type { TicketNumbers } from '../../../../../shared/domain/reserves/reserves';
-import { type Doubt, type EventRanges, WITHHOLD_RANGES_MAX, WITHHOLD_VERSION } from '../../../../../shared/domain/reserves/withheld';
+import { type Doubt, type EventRanges, WITHHOLD_RANGES_MAX } from '../../../../../shared/domain/reserves/withheld';
+import { supports } from '../../../../../shared/domain/site/features';
 import { countNumbers, intersectRanges, joinRanges, type Range, subtractRanges, takeFirst } from '../../collections/ranges';
 import type { Pool } from '../../events/pool';
 import type { CommandHandler, State } from '../../handler';
@@ -25,7 +26,7 @@ export const withhold: CommandHandler<WithholdCommand> = {
  * reason, for events that the log lacks, or while its command version is too old.
  */
 export function planWithholding(state: State, doubt: Doubt, numbers: readonly TicketNumbers[]): ActionOf<'take'>[] {
-  if (state.commandsVersion < WITHHOLD_VERSION) return [];
+  if (!supports(state, 'withholding')) return [];
   const items = numbers.map(({ event, tickets }) => ({ event, ranges: toSingles(tickets) }));
   const rows = listNew(state, doubt, items).flatMap(({ pool, ranges }) => ranges.map((range) => ({ event: pool.spec.id, range })));
   const size = WITHHOLD_RANGES_MAX;

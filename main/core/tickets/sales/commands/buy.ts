@@ -10,7 +10,8 @@ import { roundToCoins } from '../../../../../shared/domain/money/money';
 import type { Payment, PaymentDetails } from '../../../../../shared/domain/money/payment';
 import { computePaymentDetails } from '../../../../../shared/domain/money/takings';
 import type { SaleExtras } from '../../../../../shared/domain/sales/saleExtras';
-import { type Comp, REVERSALS_VERSION } from '../../../../../shared/domain/sales/sales';
+import type { Comp } from '../../../../../shared/domain/sales/sales';
+import { supports } from '../../../../../shared/domain/site/features';
 import { formatMoney, type MoneyFormat } from '../../../../../shared/i18n/formatters';
 import { resolvePackage, toPricedEvent } from '../../events/commands/package';
 import type { Pool } from '../../events/pool';
@@ -90,7 +91,7 @@ function takeFromHold({ inventory, commandsVersion }: State, pool: Pool, hold: H
   const n = Math.min(hold.n, quantities.get(pool)!);
   pool.holds.take(hold, n);
   inventory.updateDeadline();
-  return commandsVersion < REVERSALS_VERSION ? undefined : { pool, id: hold.id, n, until: hold.until };
+  return !supports({ commandsVersion }, 'reversals') ? undefined : { pool, id: hold.id, n, until: hold.until };
 }
 
 /** Makes the compiler ask for each optional field, if only as undefined. */
