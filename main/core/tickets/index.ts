@@ -53,6 +53,7 @@ export {
   toSoldItems,
   toTicketSaleId,
 } from './sales/sales';
+export type { ShopReader } from './shopReader';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
 export { checkTheftReport, REVOCATION_MESSAGES } from './site/commands/roster';
 export { readUpdates } from './site/commands/update';

@@ -2,7 +2,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import type { KioskId } from '../../../shared/ballot';
 import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../shared/domain/gate/lists';
 import type { Message } from '../../core/formats/messages';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import { SerialQueue } from '../../lib/serialQueue';
 import { readListKeys, writeListKeys } from '../site/keyFiles';
@@ -12,7 +12,7 @@ const KEY_BYTES = 32;
 export interface ListKeysDeps {
   readonly siteFolder: string;
   readonly self: KioskId;
-  readonly lists: () => ShopState['lists'];
+  readonly lists: () => ShopReader['lists'];
   /** Reports whether this kiosk's own applied log has revoked its key. A peer's word is not enough, because it may be a thief's. */
   readonly isRetired: () => boolean;
   /** Returns the linked kiosks that have reported that they have a list's key. */

@@ -16,7 +16,7 @@ import {
   listIndexes,
   listSecrets,
   type Sale,
-  type ShopState,
+  type ShopReader,
 } from '../../core/tickets';
 import { canonicalJson } from '../../lib/hash';
 import { visitAll } from '../../lib/visitAll';
@@ -48,7 +48,7 @@ const PROPOSED_KINDS: ReadonlySet<Fact['kind']> = new Set(['cancelled', 'erased'
 const isSame = (a: unknown, b: unknown) => a === b || canonicalJson(a) === canonicalJson(b);
 
 /** It changes nothing. @param isTrusted false if the data may be a thief's. Their differences are then only shown */
-export async function compareLogs(log: HandedInLog, shop: ShopState, history: SiteHistory, isTrusted: boolean): Promise<Comparison> {
+export async function compareLogs(log: HandedInLog, shop: ShopReader, history: SiteHistory, isTrusted: boolean): Promise<Comparison> {
   const found = await findAncestry(log, shop, history);
   const known = found === 'behind' ? null : found;
   const { source = null, completedSlot = 0, commonSlot = found === 'behind' ? log.slot : 0 } = known ?? {};
@@ -84,7 +84,7 @@ class Comparer {
   private handedInSales: Map<string, number | null> | undefined;
 
   constructor(
-    private readonly shop: ShopState,
+    private readonly shop: ShopReader,
     private readonly log: HandedInLog,
     private readonly theirs: Facts,
     private readonly ours: Facts,

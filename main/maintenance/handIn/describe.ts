@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
 import { formatMoney, toDate } from '../../../shared/i18n/formatters';
 import { formatId, formatTicketRanges } from '../../../shared/i18n/ticketText';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../../io/storage/files';
 import { sha256 } from '../../lib/hash';
 import { escapeControls } from '../../lib/terminal';
@@ -25,11 +25,11 @@ const formatStamp = ({ kiosk, clerk, at }: Pick<ReserveSale, 'kiosk' | 'clerk' |
 const nameSale = (sale: ReserveSale) => `sale ${formatId(sale.sale)} (${formatStamp(sale)})`;
 
 /** Returns the lines for these differences. It leaves out the facts, which `describeFacts` words in every language. */
-export function describeDifferences(shop: ShopState, differences: readonly Difference[]): string[] {
+export function describeDifferences(shop: ShopReader, differences: readonly Difference[]): string[] {
   return differences.flatMap((difference) => describe(shop, difference));
 }
 
-function describe(shop: ShopState, difference: Difference): string | string[] {
+function describe(shop: ShopReader, difference: Difference): string | string[] {
   switch (difference.kind) {
     case 'fact':
       return [];
@@ -73,12 +73,12 @@ function describe(shop: ShopState, difference: Difference): string | string[] {
   }
 }
 
-function describeSale({ venueSettings }: ShopState, { sale, history }: SaleWithHistory): string {
+function describeSale({ venueSettings }: ShopReader, { sale, history }: SaleWithHistory): string {
   const items = sale.items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ');
   return `${nameSale(sale)}: ${items}, ${formatMoney(sum(listValidPrices({ sale, history })), venueSettings!)} ${sale.payment.kind}`;
 }
 
-function describeUncertainSale(shop: ShopState, { sale, history, isNew }: UncertainSale): string[] {
+function describeUncertainSale(shop: ShopReader, { sale, history, isNew }: UncertainSale): string[] {
   const names = nameTickets(sale);
   const describeTicket = (ticketIndex: number, what: string, stamp: Parameters<typeof formatStamp>[0]) =>
     `ticket ${names[ticketIndex]} of sale ${formatId(sale.sale)} was ${what} (${formatStamp(stamp)})`;

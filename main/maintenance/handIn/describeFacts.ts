@@ -4,7 +4,7 @@ import { groupBy } from '../../../shared/domain/groupBy';
 import { type Fact, type FactOf, identifyFact, type Movement } from '../../../shared/domain/handIn/facts';
 import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findShiftNumber, type ShopState } from '../../core/tickets';
+import { findShiftNumber, type ShopReader } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import { find } from './compare';
 import { type FactDifference, isTaken, limitNotes, NOTES_MAX, type Verdict } from './differences';
@@ -33,7 +33,7 @@ export function identifyChange(fact: Fact | Movement): string {
 export class FactWords {
   /** @param facts where to look for the name of a thing, in this order */
   constructor(
-    private readonly shop: ShopState,
+    private readonly shop: ShopReader,
     private readonly facts: readonly Facts[],
   ) {}
 

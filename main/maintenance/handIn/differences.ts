@@ -4,7 +4,7 @@ import type { Fact, Movement } from '../../../shared/domain/handIn/facts';
 import type { SaleHistory } from '../../../shared/domain/handIn/handIn';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findVisit, type Sale, type ShopState } from '../../core/tickets';
+import { findVisit, type Sale, type ShopReader } from '../../core/tickets';
 import type { HandedInLog, HandedInReserve, Orphan, OtherScan } from './handIn';
 
 /** What becomes of a fact that the other log has, and the site has not. */
@@ -98,7 +98,7 @@ export function nameTickets({ items }: { readonly items: readonly TicketNumbers[
 }
 
 /** Reports whether a number is free, or in the reserve of a kiosk that can sell it. */
-export function isOnSale(shop: ShopState, event: string, number: number): boolean {
+export function isOnSale(shop: ShopReader, event: string, number: number): boolean {
   const reserve = shop.reserves.findByTicket(event, number);
   return shop.inventory.get(event)?.isFree(number) || (reserve?.state === 'open' && shop.isMember(reserve.incarnation));
 }
@@ -108,7 +108,7 @@ export function isOnSale(shop: ShopState, event: string, number: number): boolea
  * @param own the sale as this log has it
  * @param news the part of `history` that will be entered
  */
-export function listConflicts(shop: ShopState, own: Sale, sale: ReserveSale, history: SaleHistory, news: SaleHistory): Difference[] {
+export function listConflicts(shop: ShopReader, own: Sale, sale: ReserveSale, history: SaleHistory, news: SaleHistory): Difference[] {
   const conflicts: Difference[] = [];
   if (history.reversals.some(({ status }) => status === 'cancelled') && own.status === 'live' && news.reversals.length === 0)
     conflicts.push({ kind: 'cancelled_late', sale });

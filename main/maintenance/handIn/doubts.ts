@@ -4,7 +4,7 @@ import { groupBy } from '../../../shared/domain/groupBy';
 import { splitId } from '../../../shared/domain/ids';
 import type { TicketNumbers } from '../../../shared/domain/reserves/reserves';
 import type { Doubt } from '../../../shared/domain/reserves/withheld';
-import { planWithholding, type ShopState } from '../../core/tickets';
+import { planWithholding, type ShopReader } from '../../core/tickets';
 import { expandRange } from '../../core/tickets/collections/ranges';
 import { canonicalJson } from '../../lib/hash';
 import type { HandedInLog } from './handIn';
@@ -15,7 +15,7 @@ import { findMissingReserves } from './reserves';
  * Returns the actions for what is not withheld yet.
  * @param commonSlot what the other log has withheld up to here, this one has too, unless a manager has released it
  */
-export async function planDoubts(shop: ShopState, plan: Plan, log: HandedInLog | null, commonSlot: number): Promise<WithholdAction[]> {
+export async function planDoubts(shop: ShopReader, plan: Plan, log: HandedInLog | null, commonSlot: number): Promise<WithholdAction[]> {
   const sales = [...plan.uncertain.filter(({ isNew }) => isNew), ...plan.lost, ...plan.renumbered];
   const doubts: { readonly doubt: Doubt; readonly items: readonly TicketNumbers[] }[] = [
     ...sales.map(({ sale: { kiosk, items } }) => ({ doubt: { kind: 'uncertain', kiosk } as const, items })),

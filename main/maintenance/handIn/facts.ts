@@ -13,7 +13,7 @@ import {
   type Pool,
   type RecordedScan,
   type Sale,
-  type ShopState,
+  type ShopReader,
   type TicketId,
   toTicketSaleId,
 } from '../../core/tickets';
@@ -30,7 +30,7 @@ export async function indexFacts(facts: Iterable<Fact>): Promise<Facts> {
 }
 
 /** Yields all facts but the visits. The facts of an event follow one another, and so do those of a clerk. */
-export function* listFacts(shop: ShopState): Generator<Fact> {
+export function* listFacts(shop: ShopReader): Generator<Fact> {
   const { inventory, packages, clerks, lists, sales } = shop;
   const { place, timeZone, region } = shop.venueSettings!;
   yield { kind: 'venue', value: { place, timeZone, region } };
@@ -77,7 +77,7 @@ function* listEventFacts(pool: Pool): Generator<Fact> {
 }
 
 /** Of several corrections of one thing, the last one stays in an index. */
-function* listDrawerFacts({ shifts, sales }: ShopState): Generator<Fact> {
+function* listDrawerFacts({ shifts, sales }: ShopReader): Generator<Fact> {
   const identifyShift = (shift: number) => ({ kiosk: shifts.view(shift)!.kiosk, openedAt: shifts.view(shift)!.openedAt });
   for (let shift = 1; shift <= shifts.lastShiftNumber; shift += 1) {
     const { kiosk, openedAt, float, totals, closed } = shifts.view(shift)!;
@@ -118,7 +118,7 @@ function toPayment({ payment: { kind, given, reference } }: Sale): Payment {
 }
 
 /** Lists the codes that gates have scanned. It leaves out a sold ticket with a single entry, which comes with its sale. */
-export async function listVisits(shop: ShopState): Promise<HandedInVisit[]> {
+export async function listVisits(shop: ShopReader): Promise<HandedInVisit[]> {
   const { scans, inventory, sales, lists } = shop;
   const codes = new Map<string, { ticket: TicketId; scannedAt: number[] }>();
   await visitAll(Array(scans.count).keys(), (row) => {

@@ -5,7 +5,7 @@ import type { RequestId } from '../../../shared/domain/ids';
 import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../core/formats/ledger';
-import { deriveReserveId, Ledger, listFollowUps, type ShopState, withoutFirstPrints } from '../../core/tickets';
+import { deriveReserveId, Ledger, listFollowUps, type ShopReader, withoutFirstPrints } from '../../core/tickets';
 import type { Difference } from './differences';
 import type { HandedInLedger, HandIn } from './handIn';
 import { findOwnShift, isOfKnownLog, type LateShift, listLateShifts } from './shifts';
@@ -48,7 +48,7 @@ interface Origin extends Pick<HandIn, 'kiosk'> {
 }
 
 /** Plans what a state lacks of each ledger: its shifts, then its sales, and then its prints and scans. It changes nothing. */
-export function planLedgers(shop: ShopState, { ledgers, kiosk, uid, isOwnLog, findGuest }: Origin): LedgerPlan {
+export function planLedgers(shop: ShopReader, { ledgers, kiosk, uid, isOwnLog, findGuest }: Origin): LedgerPlan {
   const plan: Omit<LedgerPlan, 'shifts'> = { stages: [], lost: [], notEntered: [], warnings: [] };
   const ownRecords: LedgerRecord[][] = [];
   // Two ledgers may be copies of each other. And two sales may have one id, if a disk was restored from a copy.
@@ -117,36 +117,36 @@ export function listImportedSales(stages: LedgerPlan['stages']): ReserveSale[] {
 }
 
 /** Returns the ids of a sale's events that the log lacks. */
-export function listLostEvents({ inventory }: ShopState, { items }: ReserveSale): string[] {
+export function listLostEvents({ inventory }: ShopReader, { items }: ReserveSale): string[] {
   return items.map(({ event }) => event).filter((event) => inventory.get(event) === undefined);
 }
 
 /** A sale for an unknown event is sent once, which raises an alarm, and then waits for its event. */
-export function awaitsEvent(shop: ShopState, sale: ReserveSale): boolean {
+export function awaitsEvent(shop: ShopReader, sale: ReserveSale): boolean {
   return listLostEvents(shop, sale).length > 0 && shop.reserves.alarms.some(({ note }) => note.sale === sale.sale);
 }
 
 /** Reports whether a ledger's header names this site. If the header is damaged, it must have a sale from one of this site's reserves. */
-export function isOfSite(records: readonly LedgerRecord[], { reserves }: ShopState, uid: string): boolean {
+export function isOfSite(records: readonly LedgerRecord[], { reserves }: ShopReader, uid: string): boolean {
   const header = records.find((record) => record.t === 'begun');
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
   return header === undefined ? records.some((record) => record.t === 'sale' && isFromKnownReserve(record.sale)) : header.uid === uid;
 }
 
 /** Reports whether a record is a sale or a command that the log lacks. */
-export function isUnreported(shop: ShopState, record: LedgerRecord): boolean {
+export function isUnreported(shop: ShopReader, record: LedgerRecord): boolean {
   if (record.t === 'sale') return shop.sales.findReported(record.sale) === null;
   return record.t === 'command' && listUnreported(shop, record.command).length > 0;
 }
 
 /** Returns a command if the log lacks it, and otherwise those of its follow-ups that the log lacks. */
-export function listUnreported(shop: ShopState, command: OfflineCommand): OfflineCommand[] {
+export function listUnreported(shop: ShopReader, command: OfflineCommand): OfflineCommand[] {
   if (shop.findKnownResult(command) === null) return [command];
   return listFollowUps(shop, command).filter((followUp) => shop.findKnownResult(followUp) === null);
 }
 
 /** Returns the commands that bring a record back. They depend on whether its sale is imported. */
-function toCommands({ sales }: ShopState, ledger: Ledger, record: CommandRecord): OfflineCommand[] {
+function toCommands({ sales }: ShopReader, ledger: Ledger, record: CommandRecord): OfflineCommand[] {
   const { command } = record;
   if (command.op !== 'print' && command.op !== 'confirm') return [command];
   const sale = ledger.findUnreportedSale(command.sale) === null ? sales.find(command.sale) : null;

@@ -7,7 +7,7 @@ import { groupBy } from '../../../shared/domain/groupBy';
 import type { Fact, FactOf, Movement } from '../../../shared/domain/handIn/facts';
 import { CHECKS_PER_SHIFT_MAX } from '../../../shared/domain/money/bankChecks';
 import { supports } from '../../../shared/domain/site/features';
-import { findShiftNumber, type ShopState } from '../../core/tickets';
+import { findShiftNumber, type ShopReader } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import type { Source } from './ancestry';
 import { listValidPrices, sum } from './differences';
@@ -25,7 +25,7 @@ const STEPS = [
 type Step = (typeof STEPS)[number];
 
 interface Sender {
-  readonly engine: { readonly shop: ShopState };
+  readonly engine: { readonly shop: ShopReader };
   readonly importedBy: number;
   buildBaseFields(): CommandBase;
   submit(command: EnteredCommand): Promise<Response>;

@@ -14,7 +14,7 @@ import {
   formatSaleId,
   type Sale,
   SaleMatcher,
-  type ShopState,
+  type ShopReader,
   toSoldItems,
 } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
@@ -27,7 +27,7 @@ import { isOfKnownLog, type LateRefund, type LateShift, listLateRefunds, listLat
 
 /** The site that a hand-in is compared with. */
 interface Site {
-  readonly engine: { readonly shop: ShopState };
+  readonly engine: { readonly shop: ShopReader };
   readonly files: { readonly site: { readonly uid: string } };
 }
 
@@ -133,7 +133,7 @@ class Planner {
   }
 
   /** A snapshot may replace the state while the plan is made. */
-  private get shop(): ShopState {
+  private get shop(): ShopReader {
     return this.receiver.engine.shop;
   }
 
@@ -266,7 +266,7 @@ class Planner {
  * A sale that a shorter hand-in has brought counts as printed, so the log can't cancel it. If nobody here has done anything with it, it is
  * refunded as unpaid instead, which takes it out of its shift in the same way.
  */
-function withLateCancellation(shop: ShopState, own: Sale, history: SaleHistory): SaleHistory {
+function withLateCancellation(shop: ShopReader, own: Sale, history: SaleHistory): SaleHistory {
   const [reversal] = history.reversals;
   if (reversal?.status !== 'cancelled' || !supports(shop, 'reversals') || !own.isHandedIn) return history;
   const isUntouched = (claims: number, index: number) =>

@@ -11,7 +11,7 @@ import { toFirstLastKey } from '../../../shared/domain/sales/passNames';
 import type { SaleExtras } from '../../../shared/domain/sales/saleExtras';
 import { findSaleName } from '../../../shared/domain/sales/sales';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findShiftNumber, type ShopState, toSoldItems } from '../../core/tickets';
+import { findShiftNumber, type ShopReader, toSoldItems } from '../../core/tickets';
 import { type FactDifference, limitNotes } from './differences';
 import type { HandedInLog } from './handIn';
 
@@ -53,7 +53,7 @@ export function findRepeated(
   differences: readonly FactDifference[],
   own: OwnEntries,
   log: HandedInLog,
-  shop: ShopState,
+  shop: ShopReader,
   isKnown: (fact: Fact) => boolean,
 ): Set<FactDifference> {
   const toTerms = (fact: Fact | Movement): Terms | null => {
@@ -80,7 +80,7 @@ export function findRepeated(
  * Names the handed-in sales that the site has made again: with as many tickets for the same events, and the same name, check or payer. Both count,
  * because either may have tickets that a customer holds.
  */
-export function describeRepeatedSales(own: OwnEntries, log: HandedInLog, commonSlot: number, shop: ShopState): LocalizedMessage[] {
+export function describeRepeatedSales(own: OwnEntries, log: HandedInLog, commonSlot: number, shop: ShopReader): LocalizedMessage[] {
   const unpaired = own.sales.flatMap((id) => {
     const sale = shop.sales.find(id);
     if (sale?.status !== 'live') return [];

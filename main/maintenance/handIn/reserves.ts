@@ -9,7 +9,7 @@ import {
   formatSaleId,
   listEventNumbers,
   parseSaleSlot,
-  type ShopState,
+  type ShopReader,
   toSoldItems,
   toTicketSaleId,
 } from '../../core/tickets';
@@ -28,7 +28,7 @@ export interface MissingReserve extends HandedInReserve {
 }
 
 /** Leaves out the numbers whose sales have been entered. A reserve that only may have been lent counts too. */
-export async function findMissingReserves(shop: ShopState, log: HandedInLog | null): Promise<MissingReserve[]> {
+export async function findMissingReserves(shop: ShopReader, log: HandedInLog | null): Promise<MissingReserve[]> {
   const reserves: HandedInReserve[] = [];
   await visitAll([...(log?.reserves ?? []), ...(log?.uncertain?.reserves ?? [])], (reserve) => {
     const numbers = reserves.length < RESERVES_MAX ? listUnknownNumbers(shop, reserve) : [];
@@ -66,11 +66,11 @@ export function describeMissingReserves(reserves: readonly MissingReserve[], are
 }
 
 /** Reports whether writing off one of this kiosk's reserves would free a number that another kiosk may have sold. */
-export function wouldFreeMissing({ reserves }: ShopState, kiosk: KioskId, missing: readonly MissingReserve[]): boolean {
+export function wouldFreeMissing({ reserves }: ShopReader, kiosk: KioskId, missing: readonly MissingReserve[]): boolean {
   return missing.some(({ kiosk: holder, writeOff }) => holder !== kiosk && reserves.get(writeOff?.reserve ?? '')?.kiosk === kiosk);
 }
 
-function listUnknownNumbers({ reserves, logTags }: ShopState, { id, kiosk, event, numbers }: HandedInReserve): number[] {
+function listUnknownNumbers({ reserves, logTags }: ShopReader, { id, kiosk, event, numbers }: HandedInReserve): number[] {
   const own = reserves.get(id);
   // A recovery may drop or lack earlier commands, so the same `lend` can have lent other numbers here.
   if (own?.kiosk === kiosk) return own.state === 'written_off' ? [] : numbers.filter((n) => !listEventNumbers(own, event).includes(n));
@@ -79,7 +79,7 @@ function listUnknownNumbers({ reserves, logTags }: ShopState, { id, kiosk, event
 }
 
 /** Returns this log's sales of each of these numbers, with the ids that are on their tickets. */
-async function findSales({ sales }: ShopState, reserves: readonly HandedInReserve[]) {
+async function findSales({ sales }: ShopReader, reserves: readonly HandedInReserve[]) {
   const found = new Map<string, { sale: string; isValid: boolean }[]>();
   await visitAll(reserves, ({ event, numbers }) => {
     for (const number of numbers) found.set(`${event} ${number}`, []);
@@ -92,7 +92,7 @@ async function findSales({ sales }: ShopState, reserves: readonly HandedInReserv
   return found;
 }
 
-function traceUnsold(shop: ShopState, event: string, number: number): Pick<MissingReserve, 'state' | 'writeOff'> {
+function traceUnsold(shop: ShopReader, event: string, number: number): Pick<MissingReserve, 'state' | 'writeOff'> {
   if (isOnSale(shop, event, number)) return { state: 'on sale' };
   const state = 'not on sale';
   if (shop.inventory.get(event)?.withheld.has(number)) return { state };

@@ -6,7 +6,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import type { LedgerRecord } from '../../core/formats/ledger';
-import { findOpenedShift, type ShopState, toRefund, toTransaction } from '../../core/tickets';
+import { findOpenedShift, type ShopReader, toRefund, toTransaction } from '../../core/tickets';
 import { sum } from './differences';
 import type { HandedInSale } from './handIn';
 
@@ -31,7 +31,7 @@ export interface LateRefund {
 }
 
 /** Returns the number that this log has for a late sale's shift, or null. Call it after the log has taken or refused `opening`. */
-export function findOwnShift(shop: ShopState, sale: ReserveSale, opening: RequestId | undefined): number | null {
+export function findOwnShift(shop: ShopReader, sale: ReserveSale, opening: RequestId | undefined): number | null {
   if (opening !== undefined) return findOpenedShift(shop, opening);
   const shift = sale.shift === null ? null : shop.shifts.view(sale.shift);
   if (shift === null) return sale.shift;
@@ -45,7 +45,7 @@ export function findOwnShift(shop: ShopState, sale: ReserveSale, opening: Reques
 }
 
 /** Reports whether a sale is from this log or one before it. If not, only its own log can tell which shift its number stands for. */
-export function isOfKnownLog({ logTags }: ShopState, sale: string): boolean {
+export function isOfKnownLog({ logTags }: ShopReader, sale: string): boolean {
   const { tag } = splitId(sale);
   return tag === undefined || logTags.all.some((log) => log.tag === tag);
 }
@@ -79,7 +79,7 @@ export function listLateShifts(records: readonly LedgerRecord[], refunds: readon
 }
 
 /** Names the money of these shifts that no Z report has. Call it after their work is entered; a repeated hand-in gets the same answer. */
-export function describeMoneyWithoutShift(shop: ShopState, shifts: readonly LateShift[]): LocalizedMessage[] {
+export function describeMoneyWithoutShift(shop: ShopReader, shifts: readonly LateShift[]): LocalizedMessage[] {
   const money = (cents: number) => formatMoney(cents, shop.venueSettings!);
   return shifts.flatMap(({ kiosk, opening, sales, refunds }) => {
     const entered = sales.flatMap((sale) => shop.sales.findReported(sale) ?? []);
@@ -99,7 +99,7 @@ export function describeMoneyWithoutShift(shop: ShopState, shifts: readonly Late
 }
 
 /** Names the refunds that were entered after their shift was closed. Unlike late sales, they do not correct its Z report. */
-export function describeRefundsAfterClosing(shop: ShopState, refunds: readonly LateRefund[]): LocalizedMessage[] {
+export function describeRefundsAfterClosing(shop: ShopReader, refunds: readonly LateRefund[]): LocalizedMessage[] {
   const money = (cents: number) => formatMoney(Math.abs(cents), shop.venueSettings!);
   return [...new Set(refunds.map(({ shift }) => shift))].flatMap((shift) => {
     const takings = refunds.flatMap((refund) => (refund.shift === shift ? toNegativeTakings(shop, refund) : []));
@@ -114,7 +114,7 @@ function sumMoney(takings: readonly Takings[]): { cash: number; total: number } 
 }
 
 /** Returns what a refund has taken out of its drawer, or nothing if the log lacks its sale. */
-function toNegativeTakings({ sales, venueSettings }: ShopState, { sale, ticketIndexes, earlierIndexes }: LateRefund) {
+function toNegativeTakings({ sales, venueSettings }: ShopReader, { sale, ticketIndexes, earlierIndexes }: LateRefund) {
   const own = sales.findReported(sale);
   if (own === null) return [];
   const returned = own.returned.map((_, index) => earlierIndexes.includes(index));
@@ -123,7 +123,7 @@ function toNegativeTakings({ sales, venueSettings }: ShopState, { sale, ticketIn
 }
 
 /** Says to close those of these shifts that the log has open. Their kiosk would sell on in them, perhaps with another drawer. */
-export function describeOpenShifts(shop: ShopState, shifts: readonly LateShift[]): LocalizedMessage[] {
+export function describeOpenShifts(shop: ShopReader, shifts: readonly LateShift[]): LocalizedMessage[] {
   return shifts.flatMap(({ kiosk, opening }) => {
     const shift = opening === undefined ? null : findOpenedShift(shop, opening);
     return shift !== null && shop.shifts.isOpen(shift) ? localized('late_shift_open', kiosk, shift) : [];

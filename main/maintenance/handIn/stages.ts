@@ -10,14 +10,14 @@ import type { StolenCommand } from '../../../shared/commands/site/stolen.format'
 import { MAX_SALES_PER_SETTLE } from '../../../shared/domain/reserves/reserves';
 import type { OfflineCommand } from '../../core/formats/ledger';
 import type { Value } from '../../core/formats/values';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { type LedgerPlan, listUnreported, type PlannedCommand } from './ledgers';
 import { findOwnShift } from './shifts';
 
 export type EnteredCommand = OfflineCommand | ImportCommand | MergeCommand | StolenCommand | WithholdCommand;
 
 interface Sender {
-  readonly engine: { readonly shop: ShopState };
+  readonly engine: { readonly shop: ShopReader };
   /** Returns a new request id each time. */
   buildBaseFields(): CommandBase;
   /** The kiosk that enters the commands. It is absent if they have never left that kiosk's own disk. */
@@ -59,7 +59,7 @@ export async function submitStages(stages: LedgerPlan['stages'], sender: Sender,
 }
 
 /** Yields the entries that carry out the plan for the ledgers of `kiosk`. Apply each to `shop` before taking the next. */
-export function* buildEntries(stages: LedgerPlan['stages'], shop: ShopState, kiosk: KioskId, importedBy = kiosk): Generator<Value> {
+export function* buildEntries(stages: LedgerPlan['stages'], shop: ShopReader, kiosk: KioskId, importedBy = kiosk): Generator<Value> {
   const issued = shop.applied;
   // The work was done after the log's last entry. The log would take it for misdated if its time stood still.
   const times = stages.flat().map((command) => (command.op === 'import' ? command.sale.at : 'at' in command ? command.at : 0));

@@ -2,7 +2,7 @@ import type { HandInQuestion as Counts } from '../../../shared/commands/site/inv
 import { groupBy } from '../../../shared/domain/groupBy';
 import type { SaleHistory } from '../../../shared/domain/handIn/handIn';
 import { advanceKey, listKiosksIn, mergeKeys } from '../../../shared/domain/site/keys';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
 import { listValidPrices, sum } from './differences';
 import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers';
@@ -48,7 +48,7 @@ const SCAN_COUNTS = { in: 'used', out: 'exits', undo: 'undone' } as const;
  * Counts what a plan's commands will do to this state.
  * @param newEvents the events that will be created first. Their sales are not lost
  */
-export async function summarize(plan: Plan, shop: ShopState, newEvents: readonly string[] = []): Promise<HandInSummary> {
+export async function summarize(plan: Plan, shop: ShopReader, newEvents: readonly string[] = []): Promise<HandInSummary> {
   const { stages, keys, uncertain, refundedTwice, warnings } = plan;
   const listMissing = ({ sale }: PlannedImport) => listLostEvents(shop, sale).filter((event) => !newEvents.includes(event));
   const lost = { sales: 0, cents: 0, events: new Set<string>() };
@@ -126,7 +126,7 @@ export async function summarize(plan: Plan, shop: ShopState, newEvents: readonly
 }
 
 /** Counts, for each event, the seats of known sales that these commands refund, but that neither they nor a write-off put to use again. */
-async function listOffSale(commands: readonly PlannedCommand[], shop: ShopState): Promise<Counts['offSale']> {
+async function listOffSale(commands: readonly PlannedCommand[], shop: ShopReader): Promise<Counts['offSale']> {
   if (!commands.some((command) => command.op === 'import' && command.history?.reversals.length)) return [];
   const seats = new Map<string, string>();
   const resold = new Set<string>();

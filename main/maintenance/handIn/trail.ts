@@ -5,7 +5,7 @@ import type { CommandResult } from '../../../shared/commands/results.format';
 import type { Movement } from '../../../shared/domain/handIn/facts';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { commandsIn } from '../../core/formats/values';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 
 export function shortenHash(hash: string): string {
   return hash.slice(0, SHORT_HASH_LENGTH);
@@ -39,7 +39,7 @@ export class Trail {
   }
 
   /** @param shop the state after these entries */
-  listMovements({ shifts }: ShopState): { slot: number; fact: Movement }[] {
+  listMovements({ shifts }: ShopReader): { slot: number; fact: Movement }[] {
     return this.movements.flatMap(({ slot, shift, ...fields }) => {
       const view = shifts.view(shift);
       return view === null ? [] : { slot, fact: { kind: 'movement' as const, kiosk: view.kiosk, openedAt: view.openedAt, ...fields } };

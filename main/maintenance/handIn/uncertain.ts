@@ -3,7 +3,7 @@ import type { UncertainReport } from '../../../shared/commands/site/invite';
 import { groupBy } from '../../../shared/domain/groupBy';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
-import { findTicketIndex, SaleMatcher, type ShopState } from '../../core/tickets';
+import { findTicketIndex, SaleMatcher, type ShopReader } from '../../core/tickets';
 import { describeDifferences, UNCERTAIN_PREFIX } from './describe';
 import { FactWords } from './describeFacts';
 import { isOnSale, listValidPrices, sum, type UncertainSale } from './differences';
@@ -18,7 +18,7 @@ import { summarize } from './summary';
  * @param shop the state after its chosen entries. It is not changed
  * @returns null if there is nothing
  */
-export async function findUncertain(uid: string, shop: ShopState, unlogged: Unlogged): Promise<Uncertain | null> {
+export async function findUncertain(uid: string, shop: ShopReader, unlogged: Unlogged): Promise<Uncertain | null> {
   if (unlogged.undecided.length === 0) return null;
   const lists = {
     hashes: [],
@@ -64,7 +64,7 @@ export async function findUncertain(uid: string, shop: ShopState, unlogged: Unlo
 }
 
 /** Says what has become of the numbers of the sales that may have happened. Call it after they are withheld. */
-export function traceNumbers(shop: ShopState, uncertain: readonly UncertainSale[]): NonNullable<UncertainReport['numbers']> {
+export function traceNumbers(shop: ShopReader, uncertain: readonly UncertainSale[]): NonNullable<UncertainReport['numbers']> {
   const { inventory, sales } = shop;
   const findState = (event: string, number: number) => {
     if (isOnSale(shop, event, number)) return 'on sale';
@@ -81,7 +81,7 @@ export function traceNumbers(shop: ShopState, uncertain: readonly UncertainSale[
   });
 }
 
-function listChanges({ inventory }: ShopState, { sale, history, isNew }: UncertainSale): UncertainChange[] {
+function listChanges({ inventory }: ShopReader, { sale, history, isNew }: UncertainSale): UncertainChange[] {
   const all = sale.items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
   const prices = listValidPrices({ sale });
   const toChange = (kind: UncertainChange['kind'], indexes: readonly number[], { kiosk, at }: Pick<UncertainChange, 'kiosk' | 'at'>) => ({

@@ -4,7 +4,7 @@ import { formatMoney, type MoneyFormat } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { escapeControls } from '../../lib/terminal';
 import {
   describeDifferences,
@@ -66,7 +66,7 @@ export async function auditOne(
   result: AuditResult;
   offlineWork: LedgerPlan;
   unlogged: Unlogged;
-  shop: ShopState;
+  shop: ShopReader;
   shiftNotes: readonly LocalizedMessage[];
   metadata: SiteMetadata | null;
   isNewer: boolean;

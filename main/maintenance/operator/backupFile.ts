@@ -12,7 +12,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18
 import { APPLIED_ENTRY_BYTES_MAX, type AppliedEntry } from '../../core/formats/appliedEntry';
 import { scanRecordSchema } from '../../core/formats/ledger';
 import { undecidedEntrySchema } from '../../core/formats/values';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { LineReader } from '../../io/client/protocol';
 import { isSignedBy } from '../../io/site/keys';
 import { type Result, toFailure } from '../../io/site/load';
@@ -107,7 +107,7 @@ export async function writeBackupFile(
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly shop: ShopState }> {
+): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly shop: ShopReader }> {
   const digest = createHash('sha256');
   const verifier = new HistoryVerifier();
   const encodeLine = (value: unknown) => {

@@ -8,7 +8,7 @@ import { findKey, type KeyRecord, mergeKeys, toKnownKey } from '../../../shared/
 import { toKnownTimeZone } from '../../../shared/domain/site/region';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../../shared/domain/site/site';
 import { localized } from '../../../shared/i18n/messages';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { isLoopback } from '../../io/mesh/addresses';
 import { generateBackupCode } from '../../io/site/backupCode';
 import { dataFolder } from '../../io/site/folders';
@@ -43,7 +43,7 @@ export interface InspectedBackup {
   readonly offlineWork: LedgerPlan;
   readonly unlogged: Unlogged;
   /** The state after its entries and its offline work. */
-  readonly shop: ShopState;
+  readonly shop: ShopReader;
   readonly metadata: SiteMetadata;
   /** The keys of the log and of the backup, and those that this machine knows. A backup from before a theft must not undo that theft. */
   readonly keys: readonly KeyRecord[];

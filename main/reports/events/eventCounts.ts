@@ -7,7 +7,7 @@ import {
   type Pool,
   type RecordedScan,
   type Sale,
-  type ShopState,
+  type ShopReader,
   selectTickets,
   type TicketId,
 } from '../../core/tickets';
@@ -60,7 +60,7 @@ export class EventCounts {
   private lookupSaleCount = 0;
 
   constructor(
-    readonly shop: ShopState,
+    readonly shop: ShopReader,
     readonly pool: Pool,
     /** The event's index in `Inventory.pools`. */
     readonly event: number,

@@ -3,7 +3,7 @@ import type { ReportQuery } from '../../../shared/api/reports';
 import type { KioskId } from '../../../shared/ballot';
 import { isOver } from '../../../shared/domain/events/eventTimes';
 import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/gate/attendance';
-import { listArrivals, type Pool, type RecordedScan, type ShopState } from '../../core/tickets';
+import { listArrivals, type Pool, type RecordedScan, type ShopReader } from '../../core/tickets';
 import { SerialQueue } from '../../lib/serialQueue';
 import { type Advance, runTask } from '../../lib/tasks';
 import { type DayCounts, EventCounts } from '../events/eventCounts';
@@ -12,7 +12,7 @@ import { type DayCounts, EventCounts } from '../events/eventCounts';
 const ROWS_PER_YIELD = 200;
 
 export interface AttendanceDeps {
-  readonly shop: () => ShopState;
+  readonly shop: () => ShopReader;
   /** Returns the site's time, in ms since 1970. */
   readonly now: () => number;
   readonly kioskName: (kiosk: KioskId) => string;
@@ -87,7 +87,7 @@ export class AttendanceTotals {
   }
 
   /** Brings the wanted events up to date, and reads them while they are. */
-  private count<T>(isWanted: (pool: Pool, shop: ShopState) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
+  private count<T>(isWanted: (pool: Pool, shop: ShopReader) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
     const listWanted = (shop = this.deps.shop()) =>
       shop.inventory.pools.flatMap((pool, event) => {
         if (!isWanted(pool, shop)) return [];
@@ -202,7 +202,7 @@ function isInPeriod(at: number, { from = 0, to = Number.POSITIVE_INFINITY }: Rep
   return at >= from && at < to;
 }
 
-function mayHaveScansIn({ spec }: Pool, { scans }: ShopState, { from, to }: ReportQuery): boolean {
+function mayHaveScansIn({ spec }: Pool, { scans }: ShopReader, { from, to }: ReportQuery): boolean {
   return scans.rowIndex.mayHave({ event: spec.id, from, to });
 }
 

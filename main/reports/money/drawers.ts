@@ -26,7 +26,7 @@ import {
   listPaidRefunds,
   listUnpaidSinceClosing,
   type Reversal,
-  type ShopState,
+  type ShopReader,
   spansRecovery,
   toReferencedSale,
   toShiftRefund,
@@ -81,10 +81,10 @@ export function isInPeriod(at: number | null, { from = 0, to = Number.POSITIVE_I
 /** Lists the reversals of shifts, and sums up the drawers of a period. It reads only the rows of that period and of its shifts. */
 export class Drawers {
   /** Those of the closed shifts that were asked for, by shift number. They never change. */
-  private readonly closedReversals = new WeakMap<ShopState, Map<number, ShiftReversals>>();
+  private readonly closedReversals = new WeakMap<ShopReader, Map<number, ShiftReversals>>();
   private rowCount = 0;
 
-  async listReversals(shop: ShopState, view: ShiftView): Promise<ShiftReversals> {
+  async listReversals(shop: ShopReader, view: ShiftView): Promise<ShiftReversals> {
     const { shift } = view;
     const known = this.closedReversals.get(shop) ?? new Map<number, ShiftReversals>();
     if (known.has(shift)) return known.get(shift)!;
@@ -98,7 +98,7 @@ export class Drawers {
   }
 
   /** `totals` and `money` are those of the period. The statement adds up only if no closed shift has changed since they were taken. */
-  async report(shop: ShopState, query: ReportQuery, totals: SalesFigures, money: PeriodMoney): Promise<DrawersReport> {
+  async report(shop: ShopReader, query: ReportQuery, totals: SalesFigures, money: PeriodMoney): Promise<DrawersReport> {
     const correctionsByShift = new Map(groupBy(shop.shifts.corrections, ({ shift }) => shift).map((all) => [all[0]!.shift, all]));
     const shifts: ClosedDrawer[] = [];
     const cashOutside = new Map<number, number>();
@@ -146,7 +146,7 @@ export class Drawers {
     };
   }
 
-  private async listReferenced({ sales }: ShopState, { referencedRows }: PeriodMoney): Promise<ReferencedSale[]> {
+  private async listReferenced({ sales }: ShopReader, { referencedRows }: PeriodMoney): Promise<ReferencedSale[]> {
     const referenced: ReferencedSale[] = [];
     for (const row of referencedRows) {
       await this.yieldNowAndThen();
@@ -158,7 +158,7 @@ export class Drawers {
   }
 
   /** Gives each refund the shift whose drawer has paid it, if any. That of an unpaid sale belongs where the sale was made. */
-  private async placeRefunds(shop: ShopState, { refunds }: PeriodMoney): Promise<PlacedTakings[]> {
+  private async placeRefunds(shop: ShopReader, { refunds }: PeriodMoney): Promise<PlacedTakings[]> {
     const paid = new Map<number | null, ShiftReversals>();
     const placed: PlacedTakings[] = [];
     for (const { reversal, day, kiosk, clerk, cash, card } of refunds) {
@@ -184,7 +184,7 @@ export class Drawers {
   }
 
   /** Adds up the cash of a shift's sales and refunds that were made before or after the period. */
-  private async sumCashOutside(shop: ShopState, shift: number, { refunds }: ShiftReversals, query: ReportQuery): Promise<number> {
+  private async sumCashOutside(shop: ShopReader, shift: number, { refunds }: ShiftReversals, query: ReportQuery): Promise<number> {
     const { sales, venueSettings } = shop;
     let cents = 0;
     for (const { at, cash } of refunds.values()) if (!isInPeriod(at, query)) cents -= cash;
@@ -198,7 +198,7 @@ export class Drawers {
   }
 
   /** Shifts follow each other by the time of their opening. Their numbers may not, because an offline shift gets its number later. */
-  private async listOpenings(shop: ShopState, query: ReportQuery, corrections: CorrectionsByShift): Promise<Opening[]> {
+  private async listOpenings(shop: ShopReader, query: ReportQuery, corrections: CorrectionsByShift): Promise<Opening[]> {
     const lastShifts = new Map<number, number>();
     const openings: Opening[] = [];
     for (const { shift, kiosk, openedAt } of shop.shifts.listSpans().sort((a, b) => a.openedAt - b.openedAt || a.shift - b.shift)) {
@@ -222,12 +222,12 @@ export class Drawers {
 }
 
 /** Adds the refunds that have lowered a shift's expected cash since its Z report. They count in the period of that shift, too. */
-function withUnpaidSinceClosing(shop: ShopState, shift: number, { refunds, cancellations }: ShiftReversals): ShiftReversals {
+function withUnpaidSinceClosing(shop: ShopReader, shift: number, { refunds, cancellations }: ShiftReversals): ShiftReversals {
   const since = listUnpaidSinceClosing(shop, shift).map((refund) => [identify(refund), toShiftRefund(shop, refund)] as const);
   return { refunds: since.length === 0 ? refunds : new Map([...refunds, ...since]), cancellations };
 }
 
-function listOwed({ sales }: ShopState, { refunds }: PeriodMoney): OwedRefund[] {
+function listOwed({ sales }: ShopReader, { refunds }: PeriodMoney): OwedRefund[] {
   return refunds
     .filter(({ reversal, cents }) => sales.references.has(reversal.sale) && !reversal.unpaid && cents > 0)
     .map(({ reversal, cents }) => {
@@ -238,11 +238,11 @@ function listOwed({ sales }: ShopState, { refunds }: PeriodMoney): OwedRefund[] 
 }
 
 /** An edit also belongs to the earlier period of its sale, because it has changed that period's card takings. */
-function isOfPeriod({ sales }: ShopState, { at, sale }: Correction, query: ReportQuery): boolean {
+function isOfPeriod({ sales }: ShopReader, { at, sale }: Correction, query: ReportQuery): boolean {
   return isInPeriod(at, query) || (at >= (query.from ?? 0) && sale !== null && isInPeriod(sales.find(sale)?.at ?? null, query));
 }
 
-function toClosedDrawer(shop: ShopState, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {
+function toClosedDrawer(shop: ShopReader, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {
   const { float, totals, closed } = view;
   const { expected, counted, difference, checks } = getLatestCount(closed);
   return {

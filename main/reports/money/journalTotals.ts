@@ -1,6 +1,6 @@
 import { type Takings, TENDERS, type TenderKind } from '../../../shared/domain/money/takings';
 import type { JournalRow } from '../../../shared/reports/journal';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { toReportedEvent } from '../gate/attendanceTotals';
 
 type Sums = Record<'sold' | 'refunded', Record<TenderKind, number>>;
@@ -22,7 +22,7 @@ export class JournalTotals {
     side.cash -= sign * takings.rounding;
   }
 
-  list({ inventory }: ShopState): JournalRow[] {
+  list({ inventory }: ShopReader): JournalRow[] {
     const events = inventory.pools.map(toReportedEvent);
     return sortByKey(this.days).flatMap(([day, ofDay]) =>
       sortByKey(ofDay).flatMap(([index, { sold, refunded }]) =>

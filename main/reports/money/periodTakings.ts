@@ -2,7 +2,15 @@ import type { ListedReduction, Reduction } from '../../../shared/api/drawers';
 import type { KioskId } from '../../../shared/ballot';
 import { isReferencedKind } from '../../../shared/domain/money/bankChecks';
 import { sumPrice } from '../../../shared/domain/money/takings';
-import { type Booking, isUndo, type Reversal, type SaleReportFields, type ShopState, sumTakings, toCancellation } from '../../core/tickets';
+import {
+  type Booking,
+  isUndo,
+  type Reversal,
+  type SaleReportFields,
+  type ShopReader,
+  sumTakings,
+  toCancellation,
+} from '../../core/tickets';
 import { fromCancellation } from './reductions';
 
 /** Money that a clerk has taken or paid back on one day, in cents. `day` is its start, in ms since 1970. */
@@ -53,7 +61,7 @@ export class PeriodTakings {
     this.refunds.push({ day, kiosk, clerk, cash: -cash, card: -card, kind, cents: sumPrice(takings), reversal });
   }
 
-  addCancellation(shop: ShopState, reversal: Reversal): void {
+  addCancellation(shop: ShopReader, reversal: Reversal): void {
     const cancellation = toCancellation(shop, reversal);
     if (cancellation !== null) this.cancellations.push(...fromCancellation(cancellation));
   }

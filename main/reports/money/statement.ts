@@ -3,7 +3,7 @@ import type { CardTakings, DrawerFigures, DrawerPart, NoDrawerPart, Statement } 
 import type { SalesFigures } from '../../../shared/api/reports';
 import { groupBy } from '../../../shared/domain/groupBy';
 import { toShiftHeader } from '../../../shared/domain/money/shifts';
-import { type ShopState, spansRecovery } from '../../core/tickets';
+import { type ShopReader, spansRecovery } from '../../core/tickets';
 import type { Takings } from './periodTakings';
 
 /** Sales or a refund of the period, with the shift whose drawer has their cash. */
@@ -23,7 +23,7 @@ function sum<Field extends string>(rows: readonly Readonly<Record<Field, number>
  * @param cashOutside for each of those shifts, its cash from before or after the period
  */
 export function buildStatement(
-  shop: ShopState,
+  shop: ShopReader,
   totals: SalesFigures,
   takings: readonly PlacedTakings[],
   drawers: DrawerFigures,

@@ -8,7 +8,7 @@ import { prepareSearch, type SearchWord, type Spellings, spellRow } from '../../
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatDateTime, formatMoney, listCalendarWords } from '../../../shared/i18n/formatters';
 import { formatId, formatTicketRanges } from '../../../shared/i18n/ticketText';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import type { SaleClue, SaleCriteria } from '../../core/tickets/sales/saleRow';
 
 export const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
@@ -79,7 +79,7 @@ export function searchOwnText(text: string, event: string | undefined): SaleText
  * Also searches what a sale has in common with many: its events, prices, packages, total, payment, status and time. Returns null if no
  * word can be among those, so that a search for an unknown name reads the rows only once.
  */
-export function searchWholeText(text: string, shop: ShopState): SaleText | null {
+export function searchWholeText(text: string, shop: ShopReader): SaleText | null {
   const site = shop.venueSettings;
   if (site === null) return null;
   const { words } = prepareSearch(text, site);

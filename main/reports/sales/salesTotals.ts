@@ -5,7 +5,7 @@ import { HOUR_MS, MINUTE_MS, QUARTER_HOUR_MS } from '../../../shared/constants';
 import { getDayRange, toWallClock } from '../../../shared/domain/day';
 import type { VenueSettings } from '../../../shared/domain/site/site';
 import type { JournaledReport } from '../../../shared/reports/journal';
-import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type ShopState } from '../../core/tickets';
+import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type ShopReader } from '../../core/tickets';
 import type { Advance } from '../../lib/tasks';
 import { CategoryNames } from '../events/categoryNames';
 import { PackageTotals } from '../events/packageTotals';
@@ -33,7 +33,7 @@ type Effect = 1 | -1 | 'refund';
 type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
 export interface TotalsDeps {
-  readonly shop: () => ShopState;
+  readonly shop: () => ShopReader;
   readonly venueSettings: () => VenueSettings;
   readonly kioskName: (kiosk: KioskId) => string;
 }
@@ -64,7 +64,7 @@ export class SalesTotals {
   }
 
   /** Returns the totals of a report over all times, for the state as it was when its tables had these sizes. */
-  static async sumUpTo(shop: ShopState, end: RowCounts): Promise<SalesFigures> {
+  static async sumUpTo(shop: ShopReader, end: RowCounts): Promise<SalesFigures> {
     if (shop.venueSettings === null) return zeroFigures();
     const tally = new Tally(shop, shop.venueSettings, { from: Number.NEGATIVE_INFINITY }, true);
     while (!tally.countSome(end)) await setImmediate();
@@ -112,7 +112,7 @@ class Tally {
   private readonly dayStarts = new Map<number, number>();
 
   constructor(
-    private readonly shop: ShopState,
+    private readonly shop: ShopReader,
     private readonly venueSettings: VenueSettings,
     private readonly query: ReportQuery,
     /** Only `totals` will be read, for all events. */
@@ -123,7 +123,7 @@ class Tally {
     this.packages = new PackageTotals(query.event);
   }
 
-  isOf(shop: ShopState, { timeZone, currency }: VenueSettings): boolean {
+  isOf(shop: ShopReader, { timeZone, currency }: VenueSettings): boolean {
     const isSameVenue = timeZone === this.venueSettings.timeZone && currency === this.venueSettings.currency;
     return shop === this.shop && shop.sales.corrections === this.correctionCount && isSameVenue;
   }
@@ -283,7 +283,7 @@ function toFigures(line: BookedLine, lines: readonly BookedLine[], effect: Effec
 }
 
 /** Lists the comps of the sale in a row. */
-function listComps(shop: ShopState, row: number, onlyEvent: string | undefined): CompRow[] {
+function listComps(shop: ShopReader, row: number, onlyEvent: string | undefined): CompRow[] {
   const record = shop.sales.read(row);
   const { sale, at, clerk, items } = shop.view(record);
   return items.flatMap(({ event, eventName, categoryName, states }, index) => {

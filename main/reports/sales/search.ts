@@ -5,7 +5,7 @@ import type { CodeCheckResult } from '../../../shared/domain/gate/codes';
 import { saleIdSchema } from '../../../shared/domain/ids';
 import { dropNumberLabel } from '../../../shared/domain/sales/search';
 import { parseId } from '../../../shared/i18n/ticketText';
-import { deriveReserveId, findHeldBackReserve, formatSaleId, type Sale, SaleMatcher, type ShopState } from '../../core/tickets';
+import { deriveReserveId, findHeldBackReserve, formatSaleId, type Sale, SaleMatcher, type ShopReader } from '../../core/tickets';
 import { computeTotal } from '../../core/tickets/sales/sales';
 import { LastResultCache } from '../lastResult';
 import { type SaleText, type ShownSale, searchOwnText, searchTicket, searchWholeText, TICKET_NUMBER_PATTERN } from './saleText';
@@ -21,7 +21,7 @@ type Gaps = Map<number, number>;
 const emptyRangeCache = new LastResultCache<{ readonly own: Gaps; readonly whole: LastResultCache<Gaps> }>();
 
 export interface SearchDeps {
-  readonly shop: () => ShopState;
+  readonly shop: () => ShopReader;
   /** Returns the offline sales that are not in the log yet, oldest first. Those that match are listed at the top of the first page. */
   readonly listUnreportedSales?: () => readonly SaleView[];
   readonly readCode: (text: string) => CodeCheckResult;
@@ -94,7 +94,7 @@ async function findSales(
   return { ...toPage(await scan(shop, query, whole, wholeGaps), whole), isBroad: true };
 }
 
-async function scan(shop: ShopState, query: SearchQuery, words: SaleText | null, gaps: Gaps): Promise<SearchPage> {
+async function scan(shop: ShopReader, query: SearchQuery, words: SaleText | null, gaps: Gaps): Promise<SearchPage> {
   const { text: _, event, before, until = 0, limit, ...filters } = query;
   const matcher = new SaleMatcher({ ...filters, event: event === undefined ? undefined : shop.eventIndex(event), ...words?.criteria });
   const isWanted = (sale: Sale) => words?.matches(toShownSale(sale)) ?? true;
@@ -135,7 +135,7 @@ function toShownSale(sale: Sale): ShownSale {
  * Returns the ticket that a code belongs to, even if that ticket has since been given a new code. Returns null if the code is invalid or
  * has a wrong secret.
  */
-function findScannedTicket(code: CodeCheckResult, shop: ShopState): ScannedTicket | null {
+function findScannedTicket(code: CodeCheckResult, shop: ShopReader): ScannedTicket | null {
   if (!code.ok) return null;
   const { event, number } = code;
   const ids = shop.sales.findAll(code.sale).map(formatSaleId);
@@ -147,7 +147,7 @@ function findScannedTicket(code: CodeCheckResult, shop: ShopState): ScannedTicke
   return ids.length === 0 ? { sale: code.sale, event, number, secretIndex: 0 } : null;
 }
 
-/** Reports whether a text is the id or a code of an offline sale. Such a sale is not in the log yet, so `ShopState` can't look it up. */
+/** Reports whether a text is the id or a code of an offline sale. Such a sale is not in the log yet, so `ShopReader` can't look it up. */
 function hasId({ sale, requestId }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   if (text === '' || TICKET_NUMBER_PATTERN.test(text)) return false;
   if (requestId === text || sale === parseId(text)) return true;

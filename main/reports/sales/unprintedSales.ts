@@ -3,7 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
 import { isOver } from '../../../shared/domain/events/eventTimes';
 import type { EngineReader } from '../../core/engine';
-import { formatSaleId, needsPrinting, type ShopState } from '../../core/tickets';
+import { formatSaleId, needsPrinting, type ShopReader } from '../../core/tickets';
 
 /** How many of the latest sales are scanned when the index is built. Older ones are skipped, because unprinted sales are recent. */
 const INITIAL_SCAN_SALES_MAX = 20_000;
@@ -24,7 +24,7 @@ export class UnprintedSales {
   private pastEvents = new Set<string>();
   private nextScan = 0;
   private ledgerLength = 0;
-  private indexedState: ShopState | null = null;
+  private indexedState: ShopReader | null = null;
   private nextRow = 0;
   private nextReplacement = 0;
 

@@ -4,7 +4,7 @@ import { normalizeForSearch, prepareSearch, type Spellings, spellRow } from '../
 import { toHoldRow, type WillCallPage, type WillCallSale } from '../../../shared/domain/sales/willCall';
 import { formatId } from '../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../core/engine';
-import { findPickedUp, formatSaleId, type Pool, type Sale, type ShopState } from '../../core/tickets';
+import { findPickedUp, formatSaleId, type Pool, type Sale, type ShopReader } from '../../core/tickets';
 
 export type WillCallDeps = Pick<EngineReader, 'shop' | 'siteTime' | 'ledger'>;
 
@@ -15,7 +15,7 @@ interface EventNames {
 }
 
 /** An event's names are read when it is first searched, so past seasons cost nothing. A new state, as after a snapshot, starts again. */
-const namesByState = new WeakMap<ShopState, Map<Pool, EventNames>>();
+const namesByState = new WeakMap<ShopReader, Map<Pool, EventNames>>();
 
 /**
  * Finds the sales that were kept for pick-up by their name, host or number, whether they wait or not. It needs no network: it goes by the
@@ -50,13 +50,13 @@ export function searchWillCall({ text, events, limit }: WillCallQuery, deps: Wil
 }
 
 /** A cancelled event stays until it would have ended, because its guests may still come to the window. */
-export function listComingPools({ inventory }: ShopState, now: number): readonly Pool[] {
+export function listComingPools({ inventory }: ShopReader, now: number): readonly Pool[] {
   const events = inventory.pools.map((pool) => ({ ...pool.spec, ...(pool.isPostponed && { postponed: true as const }), pool }));
   const coming = events.filter((event) => event.pool.isOnSale || !isOver(event, now));
   return sortByDate(coming, now).map(({ pool }) => pool);
 }
 
-function listNames(shop: ShopState, pool: Pool): EventNames['entries'] {
+function listNames(shop: ShopReader, pool: Pool): EventNames['entries'] {
   const { sales } = shop;
   const byPool = namesByState.get(shop) ?? new Map<Pool, EventNames>();
   const names = byPool.get(pool) ?? { entries: [], nextRow: sales.first };

@@ -1,5 +1,5 @@
 import type { ReportQuery } from '../../../shared/api/reports';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import type { History } from '../../io/history/history';
 
 /** So many entries before a recovery are searched for a command, because empty entries have no time. */
@@ -19,7 +19,7 @@ export class Recoveries {
   constructor(private readonly history: Pick<History, 'range'>) {}
 
   /** Returns their times, oldest first. One whose entry this kiosk is still loading is left out. */
-  async listAffecting({ logTags }: ShopState, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<number[]> {
+  async listAffecting({ logTags }: ShopReader, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<number[]> {
     const times: number[] = [];
     for (const { slot, tag } of logTags.all) {
       const gap = this.gaps.get(tag) ?? (await this.readGap(slot));

@@ -4,7 +4,7 @@ import type { AttendanceRequest } from '../../../shared/commands/gate/attendance
 import type { DueRefund, RefundsRequest } from '../../../shared/commands/sales/refunds';
 import type { PaymentDetails } from '../../../shared/domain/money/payment';
 import { computeRefund } from '../../../shared/domain/money/takings';
-import { SaleMatcher, type ShopState, unknownEventMessage } from '../../core/tickets';
+import { SaleMatcher, type ShopReader, unknownEventMessage } from '../../core/tickets';
 import type { AttendanceTotals } from '../../reports/gate/attendanceTotals';
 import { LastResultCache } from '../../reports/lastResult';
 
@@ -17,7 +17,7 @@ const lastResponse = new LastResultCache<Promise<Response>>();
 /**
  * Lists the refunds that are still due for cancelled events. A refund is due for each paid ticket that is not yet void in this kiosk's log.
  */
-export async function handleRefunds({ event }: RefundsRequest, shop: ShopState): Promise<Response> {
+export async function handleRefunds({ event }: RefundsRequest, shop: ShopReader): Promise<Response> {
   const events = shop.events();
   const eventIds = events.map(({ id }) => id);
   if (event !== undefined && !eventIds.includes(event))
@@ -28,7 +28,7 @@ export async function handleRefunds({ event }: RefundsRequest, shop: ShopState):
   return lastResponse.get(shop, cacheKey, () => findDueRefunds(cancelledEvents, shop));
 }
 
-async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[], shop: ShopState): Promise<Response> {
+async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[], shop: ShopReader): Promise<Response> {
   const due: DueRefund[] = [];
   const balances = new Map<string, { readonly payment: PaymentDetails; readonly saleValue: number; due: number }>();
   for (const { id } of cancelledEvents) {
@@ -67,7 +67,7 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
 /** Says who came, according to this kiosk's log. */
 export async function handleAttendance(
   { op, event }: AttendanceRequest,
-  { inventory }: ShopState,
+  { inventory }: ShopReader,
   totals: AttendanceTotals,
   timeZone: string,
 ): Promise<Response> {

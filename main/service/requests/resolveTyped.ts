@@ -3,11 +3,11 @@ import { type Request, requestSchema } from '../../../shared/api/requests';
 import { SYSTEM_CLERK } from '../../../shared/constants';
 import { OPERATOR } from '../../../shared/domain/clerks/clerks';
 import { findById } from '../../../shared/terminal/typedText';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import { expandHome } from '../../io/site/folders';
 
 interface Site {
-  readonly engine: { readonly shop: ShopState };
+  readonly engine: { readonly shop: ShopReader };
   readonly files: { readonly site: { readonly site: string } };
 }
 

@@ -6,11 +6,11 @@ import type { HeldBackView, ReconciliationNote, Reserve, ReserveView } from '../
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
 import { countInRanges, groupWithheld } from '../../../shared/i18n/withheldText';
-import { findSellable, listReserveNumbers, parseSaleSlot, type ShopState } from '../../core/tickets';
+import { findSellable, listReserveNumbers, parseSaleSlot, type ShopReader } from '../../core/tickets';
 import type { Driver } from '../../io/driver/driver';
 import { getFirstGovernedSlot } from '../../paxos';
 
-type Alarm = ShopState['reserves']['alarms'][number];
+type Alarm = ShopReader['reserves']['alarms'][number];
 
 /** Only so many alarms are listed, the newest. The others move up as these are resolved. A longer list would hold up the sales. */
 const LISTED_ALARMS_MAX = 1_000;
@@ -23,13 +23,13 @@ export function formatSuccessionId(kiosk: KioskId): string {
   return `enrol:after-hand-in-${kiosk}`;
 }
 
-function hasHandedIn(shop: ShopState, kiosk: KioskId): boolean {
+function hasHandedIn(shop: ShopReader, kiosk: KioskId): boolean {
   const result = shop.findStoredResult(formatSuccessionId(kiosk))?.result;
   return result?.ok === true && result.op === 'enrol';
 }
 
 /** Returns what recoveries have held back, oldest first. The entries that a later recovery has lost may have written that off, and sold it. */
-export function listHeldBack(shop: ShopState): readonly HeldBackView[] {
+export function listHeldBack(shop: ShopReader): readonly HeldBackView[] {
   const areHandedIn = (voters: KioskId[]) => voters.length > 0 && voters.every((kiosk) => hasHandedIn(shop, kiosk));
   return shop.reserves.heldBack.view().map((view) => {
     const recoveries = shop.memberships.filter(({ kind, slot }) => kind === 'recovery' && slot >= parseSaleSlot(view.id));
@@ -41,7 +41,7 @@ export function listHeldBack(shop: ShopState): readonly HeldBackView[] {
  * Returns the kiosks that may have voted in the entries that the recovery in `slot` has lost, and so may alone know of a sale. Stolen and
  * retired ones count too, although the recovery's `kiosks` lack them.
  */
-function listFormerVoters(shop: ShopState, slot: Slot): KioskId[] {
+function listFormerVoters(shop: ShopReader, slot: Slot): KioskId[] {
   const { memberships, roster } = shop;
   const recovery = memberships.findIndex((entry) => entry.slot === slot);
   const inForce = memberships.findLastIndex((entry) => getFirstGovernedSlot(entry) <= slot);
@@ -58,12 +58,12 @@ function listFormerVoters(shop: ShopState, slot: Slot): KioskId[] {
 }
 
 /** Returns the incarnation with which a kiosk has last had a vote, if any. */
-export function findVotingIncarnation({ memberships }: ShopState, kiosk: KioskId): string | undefined {
+export function findVotingIncarnation({ memberships }: ShopReader, kiosk: KioskId): string | undefined {
   return memberships.flatMap(({ members }) => members).findLast(({ node }) => node === kiosk)?.incarnation;
 }
 
 /** Reports whether a reserve's kiosk has lost its data since it borrowed it. A hand-in then proves nothing about that reserve. */
-export function isFromLostData(shop: ShopState, { kiosk, incarnation }: Reserve): boolean {
+export function isFromLostData(shop: ShopReader, { kiosk, incarnation }: Reserve): boolean {
   return findVotingIncarnation(shop, kiosk) !== incarnation;
 }
 
@@ -90,7 +90,7 @@ function getIncidentTime({ note, at }: Alarm): number {
 }
 
 /** Returns the unresolved problems with offline sales and scans, oldest first, followed by overbooked events, lost reserves and doubts. */
-export function listReserveAlarms(shop: ShopState, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
+export function listReserveAlarms(shop: ShopReader, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   // All alarms may be about one large sale.
   const sales = new Map<string, SaleView | null>();
   const findSale = (id: string) => sales.get(id) ?? sales.set(id, shop.sale(id)).get(id)!;
@@ -108,7 +108,7 @@ export function listReserveAlarms(shop: ShopState, reserves: readonly ReserveVie
 }
 
 /** Warns of the numbers that an outvoted kiosk has named beyond its bound, as long as they can be sold. */
-function describeUnconfirmed(shop: ShopState): LocalizedMessage[] {
+function describeUnconfirmed(shop: ShopReader): LocalizedMessage[] {
   const { inventory } = shop;
   const events = inventory.pools.flatMap(({ spec, withheld, isCancelled }) => (isCancelled ? [] : { id: spec.id, ...withheld.view() }));
   return groupWithheld(events).flatMap(({ id, doubt, proposed }) => {
@@ -117,19 +117,19 @@ function describeUnconfirmed(shop: ShopState): LocalizedMessage[] {
   });
 }
 
-function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster, memberships }: ShopState): LocalizedMessage {
+function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster, memberships }: ShopReader): LocalizedMessage {
   if (isHandedIn) return localized('reserve_handed_in', id, kiosk);
   if (roster.stateOf(kiosk) !== 'known') return localized('reserve_left', id, kiosk);
   const isMember = memberships.at(-1)!.members.some(({ node }) => node === kiosk);
   return localized(isMember ? 'reserve_lost' : 'reserve_without_vote', id, kiosk);
 }
 
-function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: ShopState): Note {
+function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: ShopReader): Note {
   return { ...note, event: inventory.get(note.event)?.spec.name ?? note.event, list: lists.get(note.list ?? '')?.name ?? note.list };
 }
 
 /** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */
-export function listMissingReserveWarnings({ inventory, reserves, memberships, now }: ShopState): readonly LocalizedMessage[] {
+export function listMissingReserveWarnings({ inventory, reserves, memberships, now }: ShopReader): readonly LocalizedMessage[] {
   const reservePools = inventory.pools.filter(({ isOnSale, spec }) => isOnSale && spec.keep);
   if (reservePools.length === 0) return [];
   const { members } = memberships.at(-1)!;
@@ -146,7 +146,7 @@ export function listMissingReserveWarnings({ inventory, reserves, memberships, n
 }
 
 /** Returns a warning if holds were lost to a wrong clock, and otherwise null. */
-export function findLostHoldsWarning({ inventory, now }: ShopState): LocalizedMessage | null {
+export function findLostHoldsWarning({ inventory, now }: ShopReader): LocalizedMessage | null {
   const pools = inventory.pools.filter(({ holds }) => holds.listLost(now).length > 0);
   return pools.length === 0 ? null : localized('holds_lost', pools.map(({ spec }) => spec.name).join(', '));
 }
@@ -155,7 +155,7 @@ export function findLostHoldsWarning({ inventory, now }: ShopState): LocalizedMe
  * Leaves out the alarms about a number that was sold twice whose own ticket, or every earlier one, is refunded. A number may have been sold
  * three times, so the others are made to name an earlier ticket that is still valid.
  */
-function pairValidSales(alarms: readonly Alarm[], findSale: ShopState['sale']): Alarm[] {
+function pairValidSales(alarms: readonly Alarm[], findSale: ShopReader['sale']): Alarm[] {
   const validSales = new Map<string, string>();
   return alarms.flatMap((alarm) => {
     const { note } = alarm;
@@ -171,7 +171,7 @@ function pairValidSales(alarms: readonly Alarm[], findSale: ShopState['sale']): 
   });
 }
 
-function isUnresolved({ now, inventory }: ShopState, findSale: ShopState['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
+function isUnresolved({ now, inventory }: ShopReader, findSale: ShopReader['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
   // A refund leaves the capacity raised. That alarm is removed when the capacity is changed.
   if ('scan' in note || note.kind === 'capacity_raised') return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map(findSale);

@@ -8,7 +8,7 @@ import { formatNotSelling, type LocalizedMessage, localized, toEnglish } from '.
 import { findRemedy, REMEDIES } from '../../../shared/readiness/remedies';
 import type { EngineReader, EngineView } from '../../core/engine';
 import type { Member } from '../../core/formats/values';
-import type { ShopState } from '../../core/tickets';
+import type { ShopReader } from '../../core/tickets';
 import type { KioskReports } from '../../io/driver/kioskReports';
 import type { AddressBook } from '../../io/mesh/addresses';
 import type { Keyring } from '../../io/site/keyring';
@@ -23,7 +23,7 @@ export interface ViewSources {
   readonly faults: readonly Fault[];
   readonly addresses: AddressBook;
   readonly keyring: Keyring;
-  readonly roster: ShopState['roster'];
+  readonly roster: ShopReader['roster'];
   readonly reports: Pick<KioskReports, 'get'>;
   /** Returns the milliseconds since this kiosk last heard from a disconnected kiosk, or null if it has never heard from it. */
   readonly msSinceHeard: (kiosk: KioskId) => number | null;

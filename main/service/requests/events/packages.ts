@@ -10,7 +10,7 @@ import { isStillToCome } from '../../../../shared/domain/events/packages';
 import { findCaseTwin, toNameKey } from '../../../../shared/domain/names';
 import { supports } from '../../../../shared/domain/site/features';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
-import type { ShopState } from '../../../core/tickets';
+import type { ShopReader } from '../../../core/tickets';
 import { copyFields, type Handler } from '../handler';
 
 export const ticketPackage: Handler<'package'> = {
@@ -52,7 +52,7 @@ export const ticketPackage: Handler<'package'> = {
 };
 
 /** Returns the field `namesakes` of a buy, or nothing if it needs none. */
-export function buildNamesakesField({ packages = [], hold = '' }: BuyRequest, shop: ShopState) {
+export function buildNamesakesField({ packages = [], hold = '' }: BuyRequest, shop: ShopReader) {
   const { inventory, now } = shop;
   const events = shop.events();
   const listNamesakes = createNamesakeFinder(events, shop.commandsVersion);

@@ -5,7 +5,7 @@ import type { KeyRecord } from '../../../../shared/domain/site/keys';
 import { localized } from '../../../../shared/i18n/messages';
 import { invariant } from '../../../../shared/invariant';
 import type { EngineReader, LedgerReader } from '../../../core/engine';
-import { checkSigner, digestCode, type ShopState, toSignerStanding } from '../../../core/tickets';
+import { checkSigner, digestCode, type ShopReader, toSignerStanding } from '../../../core/tickets';
 import type { Keyring } from '../../../io/site/keyring';
 import type { SiteFiles } from '../../../io/site/siteFiles';
 import { signTicketCode, verifyCode } from '../../../io/site/ticketCode';
@@ -15,7 +15,7 @@ import { signTicketCode, verifyCode } from '../../../io/site/ticketCode';
  * ledger of an offline gate.
  * @param ledger if it is given, the head of a code that was claimed for printing counts as that whole code
  */
-export function readCode(text: string, keyring: Keyring, shop: ShopState, ledger?: LedgerReader): CodeCheckResult {
+export function readCode(text: string, keyring: Keyring, shop: ShopReader, ledger?: LedgerReader): CodeCheckResult {
   const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
   if (!result.ok) {
     // Another log may have given the signer's number to a key that is not known here. Without a log, any log may be another.
@@ -30,7 +30,7 @@ export function readCode(text: string, keyring: Keyring, shop: ShopState, ledger
 }
 
 /** A key whose number belongs to another kiosk here is believed only for the sales that were handed in. The result names no signer. */
-function checkOtherLogsSigner({ ticket, signer }: SignedTicket, key: KeyRecord, shop: ShopState): CodeCheckResult {
+function checkOtherLogsSigner({ ticket, signer }: SignedTicket, key: KeyRecord, shop: ShopReader): CodeCheckResult {
   if (key.state === 'stolen') return { ok: false, why: localized('ticket_of_thief', signer) };
   return shop.sales.findReported(ticket)?.isHandedIn ? { ok: true, ...ticket } : { ok: false, why: localized('ticket_of_retired', signer) };
 }

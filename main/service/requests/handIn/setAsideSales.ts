@@ -3,7 +3,7 @@ import { SYSTEM_CLERK } from '../../../../shared/constants';
 import type { ReserveSale, TicketNumbers } from '../../../../shared/domain/reserves/reserves';
 import type { Doubt } from '../../../../shared/domain/reserves/withheld';
 import { AUTO_ID_PREFIX } from '../../../core/engine';
-import { findTicketIndex, planWithholding, type ShopState } from '../../../core/tickets';
+import { findTicketIndex, planWithholding, type ShopReader } from '../../../core/tickets';
 import { sha256 } from '../../../lib/hash';
 import { withTimeout } from '../../../lib/timeout';
 import { visitAll } from '../../../lib/visitAll';
@@ -87,7 +87,7 @@ export class SetAsideSales implements SaleBarrier {
 }
 
 /** Returns the numbers of the tickets that are valid or used in another log, and that `shop` lacks. */
-async function listMissingNumbers({ sales }: ShopState, log: HandedInLog): Promise<TicketNumbers[]> {
+async function listMissingNumbers({ sales }: ShopReader, log: HandedInLog): Promise<TicketNumbers[]> {
   const isKnown = (sale: ReserveSale, event: string, number: number) => {
     const own = sales.findReported(sale);
     return own !== null && findTicketIndex(own, event, number) !== -1;

@@ -1,7 +1,7 @@
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { parseId } from '../../../../shared/i18n/ticketText';
-import { listChecks, type ShopState } from '../../../core/tickets';
+import { listChecks, type ShopReader } from '../../../core/tickets';
 
 interface Count {
   readonly shift: number;
@@ -10,7 +10,7 @@ interface Count {
 }
 
 /** Returns the `checks` field of a closing or a recount, or a refusal. Two checks may have one number, which is then named twice. */
-export function resolveChecks(shop: ShopState, { shift, checks: names }: Count, op: string, id: string): { checks?: string[] } | Refusal {
+export function resolveChecks(shop: ShopReader, { shift, checks: names }: Count, op: string, id: string): { checks?: string[] } | Refusal {
   const view = shop.shifts.view(shift);
   const left = view === null ? [] : listChecks(shop, view);
   const refuse = refusalFactory(op, id);

@@ -16,7 +16,7 @@ import { findTwiceListed } from '../../../../shared/domain/sales/passNames';
 import { supports } from '../../../../shared/domain/site/features';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
-import { checkOnSale, listEventNumbers, type Pool, type ShopState, unknownEventMessage } from '../../../core/tickets';
+import { checkOnSale, listEventNumbers, type Pool, type ShopReader, unknownEventMessage } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 
 type ListFields = Omit<PassListPreviewRequest, 'op'> & { readonly op: string };
@@ -80,7 +80,7 @@ export function planImport(request: ListFields, engine: EngineReader, isTicked: 
 }
 
 /** Returns the event's comps that are or were kept for pick-up, oldest first. One that was typed at the counter counts too. */
-function listIssuedPasses(shop: ShopState, event: string): IssuedPass[] {
+function listIssuedPasses(shop: ShopReader, event: string): IssuedPass[] {
   const { sales } = shop;
   const passes: IssuedPass[] = [];
   for (const row of sales.rowIndex.listRows({ event: shop.eventIndex(event)! })) {
@@ -111,7 +111,7 @@ function countSeats(pool: Pool, engine: EngineReader): number {
 }
 
 /** Returns how many tickets a price's quota allows after the refunds, of which some may be of other prices. */
-function countQuota(shop: ShopState, pool: Pool, category: string, refunds: readonly SaleTickets[]): number {
+function countQuota(shop: ShopReader, pool: Pool, category: string, refunds: readonly SaleTickets[]): number {
   const categoryIndex = pool.indexOf(category);
   const left = pool.remainingQuota(categoryIndex);
   if (left === null) return Number.POSITIVE_INFINITY;

@@ -3,7 +3,7 @@ import { CHANGE_TIMEOUT_MS } from '../../../../shared/commands/fields.format';
 import { handInSummarySchema, type StartedOver } from '../../../../shared/commands/site/invite';
 import { findKey, toKnownKey } from '../../../../shared/domain/site/keys';
 import { isMember, isOnline, listStranded } from '../../../../shared/readiness/members';
-import { deriveReserveId, type ShopState } from '../../../core/tickets';
+import { deriveReserveId, type ShopReader } from '../../../core/tickets';
 import {
   countNews,
   describeMissingReserves,
@@ -180,13 +180,13 @@ function toReserveNotes(missing: readonly MissingReserve[]): Pick<StartedOver, '
  * Reports whether a hand-in tells all that its kiosk has known of the entries that a recovery has lost. It does not if it names a
  * kiosk whose hand-in the site will not wait for. Keys enter the log only with a sale.
  */
-function accountsForHeldBack(keys: HandIn['keys'], shop: ShopState): boolean {
+function accountsForHeldBack(keys: HandIn['keys'], shop: ShopReader): boolean {
   const isKnownHere = (kiosk: KioskId) => findKey(keys, kiosk)?.enrolment.link === findKey(shop.roster.keys, kiosk)?.enrolment.link;
   return keys.every(({ enrolment }) => isKnownHere(enrolment.kiosk));
 }
 
 /** Returns the highest numbers that a hand-in has from each of a kiosk's open reserves. A write-off wants 0 for none. */
-function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, shop: ShopState): NonNullable<StartedOver['lastSold']> {
+function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, shop: ShopReader): NonNullable<StartedOver['lastSold']> {
   const offlineSales = ledgers.flatMap(({ records }) => records.flatMap((record) => (record.t === 'sale' ? record.sale : [])));
   const sales = [...(log?.sales.map(({ sale }) => sale) ?? []), ...offlineSales];
   return shop.reserves.open
