@@ -2,7 +2,7 @@ import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { MINUTE_MS } from '../shared/constants';
-import { expect, SEASON_ARGS, test } from './harness/cluster';
+import { expect, NIGHTLY, SEASON_ARGS, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
 import {
   addClerk,
@@ -33,7 +33,7 @@ import { pressInRow } from './helpers/manage';
 
 test.use({ site: SEASON_ARGS });
 
-test('every dialog, and the screens before sign-in, pass axe, with large enough touch targets', async ({ soloSite }) => {
+test('every dialog, and the screens before sign-in, pass axe, with large enough touch targets', NIGHTLY, async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await resize(app, page, 960, 540);

@@ -356,7 +356,7 @@ test('a machine joins a site by touch; the next start asks nothing', async ({ ma
   await expectSelling((await machine.start()).page);
 });
 
-test('the test page and the sheet are printed completely, and the kiosk then uses that printer', async ({ machine }, info) => {
+test('the test page and the sheet are printed completely, and the kiosk then uses that printer', NIGHTLY, async ({ machine }, info) => {
   test.skip(cupsSkipReason() !== null, `a test page needs a printer: ${cupsSkipReason()}`);
   const cups = await TestCupsServer.start(['front', 'back']);
   process.env.CUPS_SERVER = cups.socket;

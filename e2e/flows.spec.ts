@@ -313,41 +313,43 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 
-test('a dead kiosk with a default name and an open shift is replaced, and the site sells on when the new one dies too', async ({
-  cluster,
-}) => {
-  const { page } = await cluster.openSite(1);
-  await setUpManager(page, 'Maria', PIN);
-  await cluster.askUntilOk(3, { op: 'shift', clerk: 'maria', action: { kind: 'open', float: 500 } });
-  await cluster.kill(3);
-  await expect.poll(async () => (await call(page, 'view')).dependentKiosks).toEqual([3]);
-  const newcomers = new Newcomers(cluster);
-  const dialog = await openFlow(page, 3, 'Replace', PIN);
-  const id = await newcomers.enrol(await readInvitation(page), null);
-  await expect(dialog).toContainText(`Kiosk ${id} has used the code`);
-  try {
-    // The new machine finds nobody at first.
-    for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGSTOP');
-    const newcomer = await newcomers.open(id, false);
-    await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Joining');
-    await expect(newcomer.page.locator('.notices')).toContainText('is joining the site');
-    for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGCONT');
-    await expect(dialog).toContainText(/Its vote waits until kiosk 3 is.*Kiosk 3 does not answer, but its keys still work/);
-    await auditScreen(page, 'waiting-vote');
-    await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Selling');
-    await expect(newcomer.page.locator('.notices li')).toHaveCount(0);
-    await tick(page, 'We have the machine');
-    await tapInFlow(page, 'Retire');
-    await expect(page.getByTestId(`kiosk-${id}`)).toHaveAttribute('data-membership', 'member');
-  } finally {
-    await newcomers.close();
-  }
-  await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'after' });
-  await expect(dialog).toContainText(/is still open at kiosk 3.*wipe or destroy its disk/);
-  await finishFlow(page, 'Kiosk 3 is retired');
-  await tapButtons(page, 'Ready for tonight?');
-  await expect(page.getByTestId('ready-site').getByText('is still open at kiosk 3')).toBeVisible();
-});
+test(
+  'a dead kiosk with a default name and an open shift is replaced, and the site sells on when the new one dies too',
+  NIGHTLY,
+  async ({ cluster }) => {
+    const { page } = await cluster.openSite(1);
+    await setUpManager(page, 'Maria', PIN);
+    await cluster.askUntilOk(3, { op: 'shift', clerk: 'maria', action: { kind: 'open', float: 500 } });
+    await cluster.kill(3);
+    await expect.poll(async () => (await call(page, 'view')).dependentKiosks).toEqual([3]);
+    const newcomers = new Newcomers(cluster);
+    const dialog = await openFlow(page, 3, 'Replace', PIN);
+    const id = await newcomers.enrol(await readInvitation(page), null);
+    await expect(dialog).toContainText(`Kiosk ${id} has used the code`);
+    try {
+      // The new machine finds nobody at first.
+      for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGSTOP');
+      const newcomer = await newcomers.open(id, false);
+      await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Joining');
+      await expect(newcomer.page.locator('.notices')).toContainText('is joining the site');
+      for (const kiosk of [1, 2]) cluster.signal(kiosk, 'SIGCONT');
+      await expect(dialog).toContainText(/Its vote waits until kiosk 3 is.*Kiosk 3 does not answer, but its keys still work/);
+      await auditScreen(page, 'waiting-vote');
+      await expect(newcomer.page.getByTestId('majority-bar')).toContainText('Selling');
+      await expect(newcomer.page.locator('.notices li')).toHaveCount(0);
+      await tick(page, 'We have the machine');
+      await tapInFlow(page, 'Retire');
+      await expect(page.getByTestId(`kiosk-${id}`)).toHaveAttribute('data-membership', 'member');
+    } finally {
+      await newcomers.close();
+    }
+    await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'after' });
+    await expect(dialog).toContainText(/is still open at kiosk 3.*wipe or destroy its disk/);
+    await finishFlow(page, 'Kiosk 3 is retired');
+    await tapButtons(page, 'Ready for tonight?');
+    await expect(page.getByTestId('ready-site').getByText('is still open at kiosk 3')).toBeVisible();
+  },
+);
 
 test('a forgotten PIN and a theft without a majority lead on to a recovery, and are then entered in the log', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
@@ -366,47 +368,51 @@ test('a forgotten PIN and a theft without a majority lead on to a recovery, and 
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('another log in sight stops the sales, and its kiosks can start over although they are its majority', async ({ soloSite: site }) => {
-  const { page } = await openKioskWithShift(site);
-  const newcomers = new Newcomers(site);
-  try {
-    for (const id of [2, 3])
-      await addKiosk(page, PIN, async (invitation) => {
-        await newcomers.enrol(invitation, null);
-        await newcomers.start(id, newcomers.dataFolder(id));
-      });
-    await site.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'first' });
-    await site.killKiosks([2, 3]);
-    await expect.poll(() => site.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
-    await goToScreen(page, 'Sell');
-    const others = [await newcomers.open(2), await newcomers.open(3)];
-    await expect(page.locator('.notices')).toContainText(/Kiosk [23] has another log/);
-    await expect(page.locator('.sell-button')).toBeDisabled();
-    await auditScreen(page, 'other-log');
-    // The first is needed for their majority, and the second has none.
-    for (const other of others) {
-      await expect(other.page.locator('.notices')).toContainText('Kiosk 1 has another log');
-      await openFlowFromNotice(other.page, 'Start over', PIN);
-      await expect(button(other.page, 'Stop this kiosk')).toBeVisible();
-      await expect(flowDialog(other.page)).not.toContainText('another site');
-      await tapInFlow(other.page, 'Stop this kiosk');
-      expect(await other.restarted).toBe(true);
-    }
+test(
+  'another log in sight stops the sales, and its kiosks can start over although they are its majority',
+  NIGHTLY,
+  async ({ soloSite: site }) => {
+    const { page } = await openKioskWithShift(site);
+    const newcomers = new Newcomers(site);
+    try {
+      for (const id of [2, 3])
+        await addKiosk(page, PIN, async (invitation) => {
+          await newcomers.enrol(invitation, null);
+          await newcomers.start(id, newcomers.dataFolder(id));
+        });
+      await site.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'first' });
+      await site.killKiosks([2, 3]);
+      await expect.poll(() => site.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
+      await goToScreen(page, 'Sell');
+      const others = [await newcomers.open(2), await newcomers.open(3)];
+      await expect(page.locator('.notices')).toContainText(/Kiosk [23] has another log/);
+      await expect(page.locator('.sell-button')).toBeDisabled();
+      await auditScreen(page, 'other-log');
+      // The first is needed for their majority, and the second has none.
+      for (const other of others) {
+        await expect(other.page.locator('.notices')).toContainText('Kiosk 1 has another log');
+        await openFlowFromNotice(other.page, 'Start over', PIN);
+        await expect(button(other.page, 'Stop this kiosk')).toBeVisible();
+        await expect(flowDialog(other.page)).not.toContainText('another site');
+        await tapInFlow(other.page, 'Stop this kiosk');
+        expect(await other.restarted).toBe(true);
+      }
 
-    const { page: assistant } = await newcomers.open(2, false);
-    await tapButtons(assistant, /^Start over with a code/);
-    await startOverWith(assistant, await invite(page, PIN, false));
-    await expect(flowDialog(page)).toContainText('It was kiosk 2.');
-    await tapInFlow(page, 'Close');
-    await expect(page.getByTestId('kiosk-3')).toContainText('Left behind');
-    await auditScreen(page, 'left-behind');
-    await retireKiosk(page, 3, PIN, { isOff: true });
-    await goToScreen(page, 'Sell');
-    expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
-  } finally {
-    await newcomers.close();
-  }
-});
+      const { page: assistant } = await newcomers.open(2, false);
+      await tapButtons(assistant, /^Start over with a code/);
+      await startOverWith(assistant, await invite(page, PIN, false));
+      await expect(flowDialog(page)).toContainText('It was kiosk 2.');
+      await tapInFlow(page, 'Close');
+      await expect(page.getByTestId('kiosk-3')).toContainText('Left behind');
+      await auditScreen(page, 'left-behind');
+      await retireKiosk(page, 3, PIN, { isOff: true });
+      await goToScreen(page, 'Sell');
+      expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
+    } finally {
+      await newcomers.close();
+    }
+  },
+);
 
 test(
   'the manual leads from a mistaken recovery to one site with every unsold seat on sale, and no message',

@@ -3,7 +3,7 @@ import { CALL_CHANNEL } from '../shared/api/ipc';
 import { PERMISSIONS } from '../shared/constants';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { DEPTH } from '../shared/testing/depth';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { call, saveSettings } from './helpers/api';
 import { button, clerkChip, enterPin, goToScreen, press, type ScreenName, scanBarcode, selectSale, typeAmount } from './helpers/clerk';
 import { enterManagerPin } from './helpers/flows';
@@ -164,7 +164,7 @@ function failRoutes(app: ElectronApplication, routes: readonly string[]): Promis
   );
 }
 
-test('every form keeps its entries, for its own clerk only', async ({ cluster }) => {
+test('every form keeps its entries, for its own clerk only', NIGHTLY, async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const clerks = [...FORMS.map((_, index) => `c${index}`), 'colleague'];

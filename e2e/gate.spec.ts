@@ -6,7 +6,7 @@ import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { HOUR_MS } from '../shared/constants';
 import { CODE_HEAD_LENGTH } from '../shared/domain/gate/codes';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute, executeOk } from './helpers/api';
 import { runClientCommand } from './helpers/books';
@@ -176,7 +176,7 @@ test('Check in on a sale’s result gives the same books as scanning, also when 
   expect([(await call(page, 'actions')).actions, await countUnprinted()]).toEqual([[], 0]);
 });
 
-test('the gate admits the codes and cards of guest lists, and a bank card leaves no trace', async ({ soloSite }) => {
+test('the gate admits the codes and cards of guest lists, and a bank card leaves no trace', NIGHTLY, async ({ soloSite }) => {
   const { app, page } = await openKioskWithShift(soloSite);
   const event = { id: 'men', name: MEN, capacity: 800, categories: CATEGORIES, starts: inHours(0), reentry: true };
   await executeOk(page, { op: 'event', action: { kind: 'create', event } });
@@ -394,7 +394,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
   });
 });
 
-test('a steward at a cut-off gate, which has slept for a week', async ({ cluster }) => {
+test('a steward at a cut-off gate, which has slept for a week', NIGHTLY, async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await setUpManager(page, 'Maria', '4711', 0);
   const [old] = await sellGame(page, 'women', WOMEN, { starts: inHours(0) });
@@ -493,7 +493,7 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
   });
 });
 
-test('a game is postponed by hand or by its feed, and its tickets follow it', async ({ soloSite }) => {
+test('a game is postponed by hand or by its feed, and its tickets follow it', NIGHTLY, async ({ soloSite }) => {
   const { app, page } = await openKioskWithShift(soloSite);
   const [used, unused] = await sellGame(page, 'men', MEN, { starts: inHours(0), salesEnd: inHours(2) });
   await executeOk(page, { op: 'hold', action: { kind: 'make', event: 'men', n: 1, for: 'Lee', until: inHours(2) } });

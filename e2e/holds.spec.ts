@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { MINUTE_MS } from '../shared/constants';
 import { FakeClock, findClockLibrary } from './harness/clock';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { execute, executeOk } from './helpers/api';
 import { eventTile, goToScreen, openKioskWithShift, press, setUpManager } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
@@ -81,7 +81,7 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await expect(eventTile(page, 'match')).toContainText('2');
 });
 
-test('a hold whose tickets were sold while the clocks were wrong is listed until it is released', async ({ cluster }) => {
+test('a hold whose tickets were sold while the clocks were wrong is listed until it is released', NIGHTLY, async ({ cluster }) => {
   const clockLibrary = findClockLibrary();
   test.skip(clockLibrary === null, 'needs libfaketime');
   const clock = await FakeClock.create(clockLibrary!, path.join(cluster.folder, 'clock'));

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import tls from 'node:tls';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { call, saveSettings } from './helpers/api';
 import { button, enterPin, goToScreen, press, resize, signIn, signOut } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
-test('guessing at one kiosk is slowed down over a power cut, and a manager at another is told', async ({ cluster }) => {
+test('guessing at one kiosk is slowed down over a power cut, and a manager at another is told', NIGHTLY, async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1, 2);
   const addClerk = (target: string, name: string, pin: string, permissions: ('sell' | 'clerks' | 'kiosks')[]) =>
     cluster.askUntilOk(1, { op: 'clerk', action: { kind: 'add', target, name, pin, permissions } });

@@ -1,4 +1,4 @@
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { clerkChip, openSoloKiosk, resize, resultPanel, saveExportsHere } from './helpers/clerk';
 import { KeyboardUser } from './helpers/keys';
 
@@ -6,7 +6,7 @@ import { KeyboardUser } from './helpers/keys';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
-test('everything works by keyboard: the focus is visible, stays in dialogs, and returns afterwards', async ({ soloSite }) => {
+test('everything works by keyboard: the focus is visible, stays in dialogs, and returns afterwards', NIGHTLY, async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await resize(app, page, 1_024, 600);
   const keys = new KeyboardUser(page);

@@ -6,7 +6,7 @@ import type { KioskView } from '../shared/api/service';
 import { CHANGE_TIMEOUT_MS } from '../shared/commands/fields.format';
 import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
-import { type Cluster, expect, test } from './harness/cluster';
+import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';
 import {
@@ -244,7 +244,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await tapDuringStall(cluster, button(page, 'Record $160.00'), report('after the recount$2.00 short'));
 });
 
-test('the actions of a manager', async ({ cluster }) => {
+test('the actions of a manager', NIGHTLY, async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   const text = (content: string) => page.getByText(content).first();
   await setUpManager(page, 'Maria', '4711');

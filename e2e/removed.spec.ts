@@ -1,5 +1,5 @@
 import { sample } from '../shared/testing/depth';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { button, goToScreen, sellAndDismiss, setUpManager, signIn } from './helpers/clerk';
 import { confirmRecovery, enterAsStolen, enterManagerPin, flowDialog, retireKiosk, tapInFlow } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
@@ -44,7 +44,7 @@ for (const { how, chip, why, history } of sample(CASES, { all: 2 }))
     expect(response).toMatchObject({ said: { code: 'recover_removed' } });
   });
 
-test('a kiosk that a thief has marked as stolen says how to keep its log, and a manager can do just that', async ({ cluster }) => {
+test('a kiosk that a thief has marked as stolen says how to keep its log, and a manager can do just that', NIGHTLY, async ({ cluster }) => {
   const { page: before } = await cluster.openSite(1);
   await setUpManager(before, 'Maria', PIN, 0);
   await cluster.close(1);

@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { ElectronApplication } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
-import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
+import { expect, NIGHTLY, onlyInElectron, runInPage, test } from './harness/cluster';
 import { execute, executeOk } from './helpers/api';
 import {
   eventTile,
@@ -74,7 +74,7 @@ test("the leader's window is closed during sales: the others continue, and it ca
   await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 3 of 3');
 });
 
-test('two more kiosks sell without a vote, and get one from the window', async ({ cluster }) => {
+test('two more kiosks sell without a vote, and get one from the window', NIGHTLY, async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await sellAndDismiss(page, 4);
   await goToScreen(page, 'Kiosks');

@@ -5,6 +5,7 @@ import { ALPHA } from '../main/paxos';
 import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import type { ChangeResponse } from '../shared/commands/site/change.format';
+import { moreAtNight } from '../shared/testing/depth';
 import { type Cluster, expect, onlyInElectron, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import {
@@ -88,7 +89,7 @@ async function printOriginals(page: Page): Promise<void> {
   await expect(statusStrip(page)).toBeHidden();
 }
 
-for (const role of ['follower', 'leader'] as const) {
+for (const role of moreAtNight(['leader'], ['follower'])) {
   test(`a sale in progress survives a crash of its kiosk, a ${role}: checking after the restart, then sold, and printed once`, async ({
     cluster,
   }) => {

@@ -15,6 +15,7 @@ const PARTS = {
   'unit-1': ['half of the unit tests, with all their seeds', [...UNIT, '--shard=1/2']],
   'unit-2': ['the other half', [...UNIT, '--shard=2/2']],
   live: ['real kiosks, with all their cases, 30 random walks and 20 card evenings', [...MAIN, 'test', 'live']],
+  platforms: ['both commands of the README as a new user, and every way to install the npm package', [...MAIN, 'test', 'platforms']],
   e2e: ['tests with windows, in every theme and size', [...MAIN, 'test', 'e2e']],
   long: ['the long tests with windows, and with packages', [...MAIN, 'test', 'long']],
   simulation: [

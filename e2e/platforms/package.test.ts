@@ -7,6 +7,7 @@ import { strToU8, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { devDependencies, version } from '../../package.json';
 import { listen } from '../../scripts/setup/testing/campus';
+import { moreAtNight } from '../../shared/testing/depth';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { Hosts } from '../harness/hosts';
 import { type Command, execOutput, ROOT, TestProcess } from '../harness/process';
@@ -72,10 +73,10 @@ it('the tarball has no tests, sources or tools', async () => {
   expect(files.filter((file) => unwanted.test(file))).toEqual([]);
 });
 
-it.each([
-  ['a Git URL', () => `git+file://${inHome('clone')}`],
-  ['a tarball', () => `../${TARBALL}`],
-])('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
+// Each installation from a Git URL installs the build tools and builds the program, so only the nightly run does that twice.
+it.each(
+  moreAtNight<[string, () => string]>([['a tarball', () => `../${TARBALL}`]], [['a Git URL', () => `git+file://${inHome('clone')}`]]),
+)('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
   const place = await makeEmptyFolder(`npx of ${name}`);
   expect(await run(['npx', '--yes', getSpec()], place)).toMatch(STORY);
   expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, symlink } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { DEPTH } from '../../shared/testing/depth';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { TestProcess } from '../harness/process';
 import { TemporaryUser } from '../packages/user';
@@ -9,7 +10,7 @@ import { copySources, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger
 
 skipAllBecause(whyNoStranger());
 
-it("the README's two commands work from an archive, for a new user without a display or Xvfb", { timeout: 1_200_000 }, async () => {
+it("the README's commands work from an archive, for a new user without a display or Xvfb", { timeout: 1_200_000 }, async () => {
   const user = await TemporaryUser.create();
   onTestFinished(() => user.remove(), REMOVAL_TIMEOUT_MS);
   const folder = path.join(user.home, 'Quorum Kiosk für Gäste');
@@ -32,9 +33,12 @@ it("the README's two commands work from an archive, for a new user without a dis
   };
 
   expect(await npm('start')).toMatch(/because there is no display\n.*sold tickets 1-3.*All five kiosks have the same log/s);
-  const report = await npm('test');
-  expect(report.trim().split('\n').length, report).toBeLessThanOrEqual(24);
-  expect(report).toMatch(/== story: 1 passed.*left out, because there is no display\n.*\n\d{4} passed, 0 failed(?!, \d+ flaky)/s);
+  // `npm test -- all` has just run the same tests, so only the nightly run repeats them as this user.
+  if (DEPTH === 'nightly') {
+    const report = await npm('test');
+    expect(report.trim().split('\n').length, report).toBeLessThanOrEqual(24);
+    expect(report).toMatch(/== story: 1 passed.*left out, because there is no display\n.*\n\d{4} passed, 0 failed(?!, \d+ flaky)/s);
+  }
   // Neither has fetched Electron or touched the demo site.
   expect(['.cache/quorum-kiosk', '.cache/electron', '.local'].filter((name) => existsSync(path.join(user.home, name)))).toEqual([]);
 });
