@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CommandDefinition } from '../commands/definition';
-import { COMMANDS, changesState } from '../commands/index';
+import { changesState } from '../commands/index';
+import { PARSEABLE_COMMANDS } from '../terminal/keywords';
 import { splitWords, unquote } from '../terminal/words';
 import { VENUE_SETTINGS } from '../testing/venue';
 import { COMMAND_NAMES, parseLine } from './commandLine';
@@ -109,7 +109,7 @@ it('the forms below have every command and every option', () => {
     const forms = FORMS.filter(([name]) => name.split(' ')[0] === op);
     expect(forms, op).not.toEqual([]);
     const covered = forms.flatMap(listOptions).map((option) => option.split(' ')[0]);
-    const { help = [] } = COMMANDS.find((definition) => definition.op === op) as CommandDefinition;
+    const { help = [] } = PARSEABLE_COMMANDS.find((command) => command.op === op)!;
     const usages = help.filter(({ usage }) => !usage.startsWith(`${op} import`));
     expect(covered, op).toEqual(expect.arrayContaining(usages.flatMap(({ usage }) => usage.match(/--[a-z-]+/g) ?? [])));
   }

@@ -2,7 +2,6 @@ import type { z } from 'zod';
 import type { Slot } from '../ballot';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
-import type { SiteFormat } from '../i18n/formatters';
 import type { RefusalPhrase } from '../i18n/messages';
 
 /**
@@ -25,27 +24,26 @@ export interface ClerkContext {
 }
 
 /**
- * Defines a command that a clerk or the operator can issue. `index.ts` lists all definitions. The overall request schema, help text, parser
- * and permission check are built from that list.
+ * Defines a command that a clerk or the operator can issue. `index.ts` lists all definitions. The overall request schema and the
+ * permission check are built from that list. A command's help, parser and wording are in `shared/terminal`.
  */
 export interface CommandDefinition {
   readonly op: string;
   readonly permission: RequiredPermission | ((request: never, context: ClerkContext) => RequiredPermission);
   readonly requestSchema: z.ZodObject;
-  /** What `help COMMAND` says. Only commands that a user can type have `help` and `parse`. */
-  readonly help?: readonly { readonly usage: string; readonly description: string }[];
-  /**
-   * Parses the command's arguments into a request, or a list of them. Optional fields may be undefined; `parseLine` removes them.
-   * @param words they still have their quotes; `splitOptions` reads them
-   * @throws ParseError if the arguments are invalid
-   */
-  readonly parse?: (words: readonly string[], site: SiteFormat | null) => object;
-  /** Formats a successful response for people. Ids of sales, holds and reserves go through `formatId`, and request ids are left out. */
-  readonly formatResponse: (response: never, site: SiteFormat, nameEvent: NameEvent) => string;
+  /** The type of the response to a successful request. */
+  readonly response: DeclaredResponse<{ readonly ok: true; readonly op: string }>;
 }
 
-/** Returns the name of the event with this id, or the id if the name is not known. */
-export type NameEvent = (id: string) => string;
+/** Carries a type for the compiler. `type` is never set. */
+export interface DeclaredResponse<Response> {
+  readonly type?: Response;
+}
+
+/** Names the type of a definition's response. Responses come from the kiosk, so they have no schema to infer it from. */
+export function declareResponse<Response>(): DeclaredResponse<Response> {
+  return {};
+}
 
 /** A command that is written to the log. Its subject in `main/core/tickets` applies it. */
 export interface LoggedDefinition extends CommandDefinition, EntryDefinition {}

@@ -108,15 +108,17 @@ export type CommandBase = Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'issue
 type KnownDefinition = (typeof COMMANDS)[number];
 export type AnyLoggedCommandDefinition = (typeof LOGGED_COMMANDS)[number];
 
+/** The response to each request, unless it is refused. */
+export type ResponsesByOp = { [Definition in KnownDefinition as Definition['op']]: NonNullable<Definition['response']['type']> };
 /** The union of all responses except refusals. */
-export type OkResponse = Parameters<KnownDefinition['formatResponse']>[0];
+export type OkResponse = ResponsesByOp[keyof ResponsesByOp];
 
 const definitionsByOp: ReadonlyMap<string, CommandDefinition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
 const loggedDefinitionsByOp: ReadonlyMap<string, EntryDefinition> = new Map(
   LOGGED_COMMANDS.map((definition) => [definition.op, definition]),
 );
 
-/** Returns the definition for `op`. Call its functions only with requests and responses of that `op`; the compiler can't check this. */
+/** Returns the definition for `op`. Call its functions only with requests of that `op`; the compiler can't check this. */
 export function findDefinition(op: KnownDefinition['op']): CommandDefinition {
   return definitionsByOp.get(op)!;
 }

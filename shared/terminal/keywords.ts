@@ -1,10 +1,12 @@
 // The words of a command line that are ours may be typed in any case. They are read from the commands' help, so that none can be forgotten.
 
-import type { CommandDefinition } from '../commands/definition';
-import { COMMANDS } from '../commands/index';
+import type { CommandWords } from './definition';
+import { WORDS } from './table';
 import { type Line, readOption, splitWords } from './words';
 
-export const PARSEABLE_COMMANDS: readonly CommandDefinition[] = COMMANDS.filter((definition) => 'parse' in definition);
+export const PARSEABLE_COMMANDS: readonly (CommandWords & { readonly op: string })[] = Object.entries(WORDS)
+  .filter(([, words]) => 'parse' in words)
+  .map(([op, words]) => ({ op, ...words }));
 
 export const COMMAND_NAMES: readonly string[] = PARSEABLE_COMMANDS.map(({ op }) => op);
 

@@ -1,14 +1,8 @@
-import { kioskIdSchema } from '../ballot';
 import { MAX_TIMEOUT_MS } from '../commands/fields.format';
-import { MAX_CAPACITY } from '../constants';
-import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
-import { isReferencedKind, REFERENCE_LENGTH_MAX, REFERENCED_KINDS } from '../domain/money/bankChecks';
-import { formatPlainAmount } from '../domain/money/money';
-import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/money/payment';
-import { hostSchema, nameIdSchema, portSchema } from '../domain/site/site';
-import { type MoneyFormat, parseCount, parseMoney } from '../i18n/formatters';
-import { parseId } from '../i18n/ticketText';
-import { parseDigits, quote } from './typedText';
+import { CLERK_LENGTH_MAX, requestIdSchema } from '../domain/ids';
+import { nameIdSchema } from '../domain/site/site';
+import { parseCount } from '../i18n/formatters';
+import { quote } from './typedText';
 import { isQuoted, readOption, unquote } from './words';
 
 /** The options that all state-changing commands accept. */
@@ -159,64 +153,8 @@ export function parseNameId(text: string, label: string): string {
   return text;
 }
 
-export const parseEventId = (text: string) => parseNameId(text, 'event');
-export const parseCategoryId = (text: string) => parseNameId(text, 'category');
-
-/** Parses a sale id: 12.1, or 12-1 as it is printed. @throws ParseError */
-export function parseSaleId(text: string): string {
-  if (!saleIdSchema.safeParse(parseId(text)).success)
-    throw new ParseError(`${quote(text)} is not a valid sale: it has a slot and a number, for example 12-1`);
-  return parseId(text);
-}
-
-/** Parses a hold id: 12.1, or 12-1 as the window shows it. @throws ParseError */
-export function parseHoldId(text: string): string {
-  if (!saleIdSchema.safeParse(parseId(text)).success)
-    throw new ParseError(`${quote(text)} is not a valid hold: it has a slot and a number, for example 12-1; show --all lists them`);
-  return parseId(text);
-}
-
 /** Thrown if a command line contains an amount of money or a local time, but the site's formats are not known yet. */
 export class FormatRequiredError extends Error {}
-
-/**
- * Parses an amount of money into cents. `label` names the amount in the error message.
- * @throws ParseError if the amount is invalid
- * @throws FormatRequiredError if `site` is null
- */
-export function parseAmount(text: string, label: string, site: MoneyFormat | null, maxCents = MAX_AMOUNT_CENTS): number {
-  if (site === null) throw new FormatRequiredError();
-  const amount = centsSchema.safeParse(parseMoney(text, site));
-  if (amount.success && amount.data <= maxCents) return amount.data;
-  const [max, example] = [maxCents, 1_250].map((cents) => formatPlainAmount(cents, site.currency));
-  throw new ParseError(`${label} is an amount up to ${max}, for example ${example}, not ${quote(text)}`);
-}
-
-const SIMPLE_PAYMENT_KINDS = ['cash', 'card', 'free'] as const;
-
-/** The option of a check or an invoice, for `splitOptions`. */
-export const REFERENCE_OPTION = { reference: REFERENCE_LENGTH_MAX };
-
-/**
- * Parses a kind of payment, or a split payment such as `cash=10,card`.
- * @throws ParseError for any other text, and unless exactly a check and an invoice have a `reference`
- */
-export function parsePaymentKind(text: string, site: MoneyFormat | null, reference?: string): Payment {
-  const referenced = text.toLowerCase();
-  if (isReferencedKind(referenced)) {
-    if (reference !== undefined) return { kind: referenced, reference };
-    throw new ParseError(referenced === 'check' ? "give the check's number: --reference 1042" : 'say who is billed: --reference TEXT');
-  }
-  if (reference !== undefined) throw new ParseError('--reference is for a check or an invoice; leave it out, or pay in one of these ways');
-  const [, cashPart] = /^cash=(.*),card$/i.exec(text) ?? [];
-  if (cashPart !== undefined) return { kind: 'split', cash: parseAmount(cashPart, 'the part in cash', site) };
-  const kind = SIMPLE_PAYMENT_KINDS.find((candidate) => candidate === text.toLowerCase());
-  if (kind === undefined)
-    throw new ParseError(
-      `a payment is ${[...SIMPLE_PAYMENT_KINDS, ...REFERENCED_KINDS].join(', ')} or cash=MONEY,card, not ${quote(text)}`,
-    );
-  return { kind };
-}
 
 /** Throws a `ParseError` if `extra` is not empty. The error message is `usage`, followed by the unexpected words. */
 export function rejectExtraWords(extra: readonly string[], usage: string): void {
@@ -253,46 +191,4 @@ export function splitList(positional: readonly string[]): string[] {
     .flatMap((word) => (word.includes('=') ? splitPairs(word.replace(/,$/, '')) : word.split(',')))
     .filter((word) => word !== '' && word.toLowerCase() !== 'and');
   return items.length === 0 ? [...positional] : items;
-}
-
-/** Parses a kiosk id and an optional host:port. `command` is used in error messages. @throws ParseError if either is invalid */
-export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
-  const [id, address, ...extra] = positional;
-  if (id === undefined) throw new ParseError(`say which kiosk, for example: ${command} 4`);
-  rejectExtraWords(extra, `${command} takes a kiosk id and host:port`);
-  const kiosk = kioskIdSchema.safeParse(parseDigits(id));
-  if (!kiosk.success) throw new ParseError(`a kiosk id is a whole number from 1 to 255, not ${quote(id)}`);
-  return address === undefined ? { kiosk: kiosk.data } : { kiosk: kiosk.data, ...parseAddress(address) };
-}
-
-/** Parses host:port. An IPv6 address is in brackets. */
-function parseAddress(text: string): { host: string; port: number } {
-  const [, ipv6, hostname, digits = ''] = /^(?:\[([^\]]*)\]|([^:]*)):([^:]*)$/.exec(text) ?? [];
-  const host = ipv6 ?? hostname ?? '';
-  const port = portSchema.safeParse(parseDigits(digits));
-  const isValidHost = hostSchema.safeParse(host).success && (ipv6 === undefined || ipv6.includes(':'));
-  if (!isValidHost || !port.success)
-    throw new ParseError(
-      `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not ${quote(text)}`,
-    );
-  return { host, port: port.data };
-}
-
-/** Parses `event=N`, where N is a ticket number or a count of tickets. @throws ParseError if either part is invalid */
-export function parseEventNumber(word: string): { event: string; n: number } {
-  const [event = '', n = ''] = word.split(/=(.*)/s);
-  return { event: parseEventId(event), n: parseInteger(n, `${event}=N`, 0, MAX_CAPACITY) };
-}
-
-/** Parses `--ticket 3,gala/4`. Returns undefined if the option is absent. @throws ParseError if it is invalid */
-export function parseTicketOption(options: Options): ReturnType<typeof parseTicket>[] | undefined {
-  return options.get('ticket')?.split(',').map(parseTicket);
-}
-
-/** Parses a ticket number, which may be preceded by an event, as in `gala/4`. @throws ParseError if either part is invalid */
-export function parseTicket(text: string): { event?: string; number: number } {
-  const [digits = '', event, ...extra] = text.split('/').reverse();
-  if (extra.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
-  const number = parseInteger(digits, '--ticket', 1, MAX_CAPACITY);
-  return event === undefined ? { number } : { event: parseEventId(event), number };
 }

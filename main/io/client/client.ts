@@ -7,10 +7,11 @@ import { getExitStatus, type Refusal, type Response } from '../../../shared/api/
 import type { KioskId } from '../../../shared/ballot';
 import { changesState } from '../../../shared/commands';
 import type { ShowRequest } from '../../../shared/commands/site/show';
-import { formatTraceEvents, type TraceRequest } from '../../../shared/commands/site/trace';
+import type { TraceRequest } from '../../../shared/commands/site/trace';
 import { NO_SITE, type SiteFormat } from '../../../shared/i18n/formatters';
 import { splitCommand } from '../../../shared/terminal/keywords';
 import { FormatRequiredError, TIME_OPTIONS } from '../../../shared/terminal/parsing';
+import { formatTraceEvents } from '../../../shared/terminal/site/trace';
 import { type Line, readOption } from '../../../shared/terminal/words';
 import { SerialQueue } from '../../lib/serialQueue';
 import { writeLines } from '../../lib/terminal';

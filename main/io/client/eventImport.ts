@@ -16,10 +16,11 @@ import {
   toImportAction,
 } from '../../../shared/calendar/plan';
 import { readCalendar } from '../../../shared/calendar/read';
-import { formatListsLacking, type ListsLacking } from '../../../shared/commands/events/event.format';
+import type { ListsLacking } from '../../../shared/commands/events/event.format';
 import type { EventState } from '../../../shared/domain/events/events';
 import { formatClockTime, formatNumericDate, type SiteFormat } from '../../../shared/i18n/formatters';
 import { appError, toMessageFields } from '../../../shared/i18n/messages';
+import { formatListsLacking } from '../../../shared/terminal/events/event';
 import { ParseError, parseRequestOptions } from '../../../shared/terminal/parsing';
 import type { Line } from '../../../shared/terminal/words';
 import { resolveUserPath } from '../site/folders';

@@ -1,13 +1,13 @@
 import { isFinal, type ProgressResponse, type Refusal, type Response } from '../../../shared/api/responses';
-import { findDefinition } from '../../../shared/commands';
-import type { NameEvent } from '../../../shared/commands/definition';
 import type { SiteFormat } from '../../../shared/i18n/formatters';
+import type { NameEvent } from '../../../shared/terminal/definition';
+import { WORDS } from '../../../shared/terminal/table';
 import { breakLine } from '../../../shared/terminal/typedText';
 
 /** Formats a response as text without a final newline. For all of `show`, use `ShowText`. */
 export function formatResponse(response: Response, site: SiteFormat, nameEvent: NameEvent = (id) => id): string {
-  if (response.ok && response.op === 'trace') return findDefinition('trace').formatResponse(response as never, site, nameEvent);
-  return breakLines(response.ok ? findDefinition(response.op).formatResponse(response as never, site, nameEvent) : formatRefusal(response));
+  if (response.ok && response.op === 'trace') return WORDS.trace.formatResponse(response, site, nameEvent);
+  return breakLines(response.ok ? WORDS[response.op].formatResponse(response as never, site, nameEvent) : formatRefusal(response));
 }
 
 /**

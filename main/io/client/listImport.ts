@@ -1,5 +1,5 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
-import { LIST_SETTINGS_OPTIONS, type ListPreview, listPreview, parseListSettings } from '../../../shared/commands/gate/list.format';
+import type { ListPreview } from '../../../shared/commands/gate/list.format';
 import { LIST_NAME_LENGTH_MAX } from '../../../shared/constants';
 import type { EventState } from '../../../shared/domain/events/events';
 import { listEventIds } from '../../../shared/domain/gate/listEvents';
@@ -17,6 +17,7 @@ import { readSheets } from '../../../shared/guestFiles/tables';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { appError } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
+import { LIST_SETTINGS_OPTIONS, listPreviewWords, parseListSettings } from '../../../shared/terminal/gate/list';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS } from '../../../shared/terminal/parsing';
 import { findById } from '../../../shared/terminal/typedText';
 import type { Line } from '../../../shared/terminal/words';
@@ -158,7 +159,7 @@ export function formatListImport(response: ListImportResponse): string {
           `  ${code}: row ${admittingRow} would admit, but row ${refusingRow} has ${toTyped(column)}=${toTyped(value)}`,
       ),
     ...(leftOut.length === 0 ? [] : [`left out: ${leftOut.join(', ')}`]),
-    listPreview.formatResponse(preview),
+    listPreviewWords.formatResponse(preview),
     `it admits to ${preview.events.join(', ')}, and ${preview.takesPlaces ? 'takes places' : 'is only counted'}`,
     outcome,
     ...(needsYes ? [`--yes confirms the ${admitsAgain ? 'replacement' : 'removal'}`] : []),

@@ -1,5 +1,5 @@
 import type { Refusal } from '../../../shared/api/responses';
-import { type PassListPreview, type PassListResponse, passList, passListPreview } from '../../../shared/commands/sales/passList';
+import type { PassListPreview, PassListResponse } from '../../../shared/commands/sales/passList';
 import { toLooseNameKey } from '../../../shared/domain/names';
 import type { Reduction } from '../../../shared/domain/sales/passList';
 import { isSameName } from '../../../shared/domain/sales/passNames';
@@ -19,7 +19,9 @@ import { listVisibleSheets, type Sheet } from '../../../shared/guestFiles/sheet'
 import { readSheets } from '../../../shared/guestFiles/tables';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { appError } from '../../../shared/i18n/messages';
-import { ParseError, parseCategoryId, parseEventId, parseOptional, parseRequestOptions } from '../../../shared/terminal/parsing';
+import { parseCategoryId, parseEventId } from '../../../shared/terminal/events/arguments';
+import { ParseError, parseOptional, parseRequestOptions } from '../../../shared/terminal/parsing';
+import { passListPreviewWords, passListWords } from '../../../shared/terminal/sales/passList';
 import { quote } from '../../../shared/terminal/typedText';
 import type { Line } from '../../../shared/terminal/words';
 import { resolveUserPath } from '../site/folders';
@@ -146,14 +148,14 @@ export function formatPassListImport(response: PassListImportResponse): string {
   const { columns, plusGuest, preview, sheetsLeftOut = [], omissions = [], refused = [], notRefunded = 0 } = response;
   const outcome = !response.ok
     ? [formatResponse(response, NO_SITE), response.question ?? ADVICE[response.said?.code ?? ''] ?? []].flat()
-    : [response.dryRun ? 'dry run, nothing was changed' : passList.formatResponse(response as PassListResponse)];
+    : [response.dryRun ? 'dry run, nothing was changed' : passListWords.formatResponse(response as PassListResponse)];
   if (columns === undefined || preview === undefined) return outcome.join('\n');
   const counts = columns.count === undefined ? 'with one ticket each' : `the counts from ${columns.count}`;
   return [
     `read the guests from ${columns.guest}, ${counts}, and ${columns.host ? `the hosts from ${columns.host}` : 'no hosts'}`,
     ...(plusGuest === undefined ? [] : [PLUS_GUEST_TEXTS[plusGuest ? 'yes' : 'no']]),
     ...formatLeftOut({ sheetsLeftOut, omissions, refused }),
-    passListPreview.formatResponse(preview),
+    passListPreviewWords.formatResponse(preview),
     'these names stay in the log for good',
     ...outcome,
     ...(notRefunded > 0 ? ['fewer and missing tickets stay valid, unless you add: --refund all, or --refund "GUEST;GUEST"'] : []),

@@ -4,7 +4,7 @@ import type { LogEntryView, LoggedCommand } from '../../../shared/api/log';
 import { groupByEvent } from '../../../shared/api/orderText';
 import type { ShowResponse } from '../../../shared/api/responses';
 import { findBallotLeader, type Slot } from '../../../shared/ballot';
-import { findShownEvent, formatStock, type ShowRequest, show } from '../../../shared/commands/site/show';
+import type { ShowRequest } from '../../../shared/commands/site/show';
 import type { EventState } from '../../../shared/domain/events/events';
 import type { PackageSpec } from '../../../shared/domain/events/packageSpec';
 import { PACKAGE_PREFIX } from '../../../shared/domain/events/packages';
@@ -15,6 +15,7 @@ import { pluralize } from '../../../shared/i18n/pluralize';
 import { formatHeldBack, formatReserve } from '../../../shared/i18n/reserveText';
 import { formatId, formatTickets } from '../../../shared/i18n/ticketText';
 import { formatWithheld, groupWithheld } from '../../../shared/i18n/withheldText';
+import { findShownEvent, formatStock, showWords } from '../../../shared/terminal/site/show';
 import { breakLine, quote } from '../../../shared/terminal/typedText';
 import { breakLines } from './format';
 
@@ -67,7 +68,7 @@ export class ShowText {
         ? [...reserves.map((reserve) => formatReserve(reserve, format)), ...heldBack.map((held) => formatHeldBack(held, format))]
         : []),
     ];
-    return [show.formatResponse(response), ...details.map(breakLines)];
+    return [showWords.formatResponse(response), ...details.map(breakLines)];
   }
 
   /** Returns the lines for the next entries of the log. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { resetCodeHashSchema } from '../../domain/clerks/pinHash';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, requestFields } from '../fields.format';
 
 /** A reset code as it is printed. */
@@ -12,7 +12,7 @@ const requestSchema = z.strictObject({ op: opSchema, code: resetCodeSchema, ...r
 const commandSchema = z.strictObject({ op: opSchema, ...commandFields, hash: resetCodeHashSchema });
 
 export type ResetCodeCommand = z.infer<typeof commandSchema>;
-type ResetCodeResult = AppliedResult<'reset-code'>;
+export type ResetCodeResult = AppliedResult<'reset-code'>;
 
 /** Replaces the code on the emergency sheet that sets a manager's PIN once. It can't be typed, so that no shell's history has the code. */
 export const resetCode = {
@@ -21,7 +21,7 @@ export const resetCode = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  formatResponse: (_: ResponseTo<ResetCodeResult>) => 'reset code: done',
+  response: declareResponse<ResponseTo<ResetCodeResult>>(),
   logView: defineLogView({
     command: (_: ResetCodeCommand) => ({}),
     result: (_: ResetCodeResult) => ({}),

@@ -1,17 +1,8 @@
 import { z } from 'zod';
 import { hasTicketForm } from '../../domain/gate/codes';
 import { nameIdSchema } from '../../domain/site/site';
-import { splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
-import {
-  formatIdCheck,
-  formatScannedTicket,
-  GATE_OPTIONS,
-  hasCodeOrTicket,
-  parseGateArguments,
-  type ScannedTicketRef,
-  ticketFields,
-} from './admit.format';
+import { type CommandDefinition, declareResponse } from '../definition';
+import { hasCodeOrTicket, type ScannedTicketRef, ticketFields } from './admit.format';
 
 const requestSchema = z
   .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
@@ -39,14 +30,5 @@ export const verify = {
   permission: ({ ticket, code, otherLayout }: VerifyRequest) =>
     ticket !== undefined ? 'manual' : otherLayout === undefined && hasTicketForm(code ?? '') ? 'clerk' : 'admit',
   requestSchema,
-  help: [
-    { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },
-    { usage: 'verify [--ticket [EVENT/]N] [--sale SALE] [--replacement N]', description: 'the same without the code' },
-  ],
-  parse(words): VerifyRequest {
-    const { positional, options } = splitOptions(words, GATE_OPTIONS);
-    return { op: 'verify', ...parseGateArguments(positional, options, 'verify') };
-  },
-  formatResponse: ({ check, checked, unreported, ...ticket }: VerifyResponse, _, nameEvent) =>
-    `good${formatIdCheck(check)}: ${formatScannedTicket(ticket, nameEvent)}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
+  response: declareResponse<VerifyResponse>(),
 } as const satisfies CommandDefinition;

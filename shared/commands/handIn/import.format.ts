@@ -5,24 +5,11 @@ import { getPaymentVersion } from '../../domain/money/bankChecks';
 import { reserveSaleSchema } from '../../domain/reserves/reserves';
 import { FEATURES } from '../../domain/site/features';
 import { keyRecordSchema } from '../../domain/site/keys';
-import type { MoneyFormat } from '../../i18n/formatters';
-import { type LocalizedMessage, toEnglish } from '../../i18n/messages';
-import { pluralize } from '../../i18n/pluralize';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '../../terminal/parsing';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import type { LocalizedMessage } from '../../i18n/messages';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, requestFields } from '../fields.format';
-import { formatSalesReport, type OfflineSalesReport } from '../reserves/settle.format';
-import {
-  choiceSchema,
-  formatChanges,
-  formatLeftBehind,
-  formatRefundedTwice,
-  formatUncertain,
-  type HandInChange,
-  type HandInSummary,
-  parseChoice,
-  type UncertainReport,
-} from '../site/invite';
+import type { OfflineSalesReport } from '../reserves/settle.format';
+import { choiceSchema, type HandInChange, type HandInSummary, type UncertainReport } from '../site/invite';
 
 const opSchema = z.literal('import');
 const pathSchema = z.string().min(1).max(1_000);
@@ -79,50 +66,10 @@ export interface HandInOutcome {
   /** The path of the file that lists what else differs, or null if nothing does. */
   readonly differences: string | null;
 }
+export type ImportResponse = ResponseTo<ImportResult> & Partial<HandInOutcome>;
 
 /** A response has at most so many sales and notes, because sending a season's would pause the kiosk's sales. */
 export const RESPONSE_SALES_MAX = 10_000;
-/** Its text lists no more sales than this one by one. */
-const LISTED_SALES_MAX = 25;
-
-/** Returns the line that repeats an import, in a form that both a shell and the prompt read. */
-export function formatImportLine({ file, codeFile, answer, without, with: taken, clerk, id }: ImportRequest): string {
-  const enclose = (text: string) => (/^[\w./:-]+$/.test(text) ? text : /["$`]/.test(text) ? `'${text}'` : `"${text}"`);
-  const option = (name: string, value: string | undefined) => (value ? [`--${name}`, value] : []);
-  return [
-    `import ${enclose(file)}`,
-    ...option('code-file', codeFile && enclose(codeFile)),
-    ...(answer === undefined ? [] : [`--${answer}`]),
-    ...option('without', without?.join()),
-    ...option('with', taken?.join()),
-    ...option('clerk', clerk && enclose(clerk)),
-    ...option('id', id),
-  ].join(' ');
-}
-
-export function formatQuestion(asking: HandInOutcome['asking']): string[] {
-  const question = 'repeat this command with --accept to enter them, or with --decline; accept only if these data never left your hands';
-  return asking === undefined
-    ? []
-    : ['these data also have the following changes, which are not entered yet:', ...formatChanges(asking), question];
-}
-
-function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutcome>, site: MoneyFormat): string {
-  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, refundedTwice, shiftNotes = [], differences } = response;
-  const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
-  const summary = `${pluralize(sales.length + (response.unlisted ?? 0), 'sale')}${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
-  return [
-    `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
-    ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
-    ...(response.changes ? [`other changes entered: ${response.changes}`] : []),
-    ...[...(response.reserveNotes ?? []), ...shiftNotes].map(toEnglish),
-    ...leftBehind.map(formatLeftBehind),
-    ...(uncertain ? [formatUncertain(uncertain, site)] : []),
-    ...(refundedTwice ? [formatRefundedTwice(refundedTwice, site)] : []),
-    ...(differences ? [`what else differs is listed in ${differences}`] : []),
-    ...formatQuestion(response.asking),
-  ].join('\n');
-}
 
 /**
  * Enters the sales, refunds and admissions that the log lacks from a lost kiosk's data folder, a backup or a ledger. It frees no numbers,
@@ -141,27 +88,7 @@ export const importLedger = {
       getPaymentVersion(sale.payment),
       (sale.pickUp ?? history?.handOver) === undefined ? 1 : FEATURES.pickUps,
     ),
-  help: [
-    {
-      usage: 'import <full path> [--code-file FILE]',
-      description: "enter the sales that the site lacks from a lost kiosk's data folder, a backup or a ledger.db",
-    },
-    {
-      usage: 'import <full path> --accept [--without ID,...] [--with ID,...]',
-      description: 'also enter the changes that it has asked about, such as events and clerks',
-    },
-    { usage: 'import <full path> --decline', description: 'leave those changes out' },
-  ],
-  parse(words): ImportRequest {
-    const { positionalText: file, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file', 'without', 'with'], {
-      flags: ['accept', 'decline'],
-    });
-    if (file === '') throw new ParseError('say what to import: import <full path of a data folder, a backup or a ledger.db>');
-    const [answer, other] = (['accept', 'decline'] as const).filter((flag) => options.has(flag));
-    if (other !== undefined) throw new ParseError('give either --accept or --decline');
-    return { op: 'import', file, codeFile: options.get('code-file'), answer, ...parseChoice(options), ...parseRequestOptions(options) };
-  },
-  formatResponse,
+  response: declareResponse<ImportResponse>(),
   logView: defineLogView({
     command: ({ sale, history }: ImportCommand) => ({
       sellers: [...new Set([sale, ...(history?.reversals ?? []), ...(history?.admissions ?? [])].map(({ clerk }) => clerk))],

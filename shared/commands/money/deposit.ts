@@ -1,17 +1,11 @@
 import { z } from 'zod';
-import type { DrawerCheck } from '../../domain/money/bankChecks';
-import type { Deposit, DepositSums } from '../../domain/money/deposit';
-import { formatMoney, formatTypedDate, parseTypedDate, type SiteFormat } from '../../i18n/formatters';
-import { formatId } from '../../i18n/ticketText';
-import { FormatRequiredError, ParseError, parseOptional, rejectExtraWords, splitOptions } from '../../terminal/parsing';
-import { quote } from '../../terminal/typedText';
-import type { CommandDefinition } from '../definition';
+import type { Deposit } from '../../domain/money/deposit';
+import { type CommandDefinition, declareResponse } from '../definition';
 
-const NAMED_DAYS = ['today', 'yesterday'] as const;
-const EXAMPLE_DAY = '2027-02-06';
+export const NAMED_DAYS = ['today', 'yesterday'] as const;
 
 /** A day in the site's time zone. */
-const daySchema = z.union([z.enum(NAMED_DAYS), z.iso.date()]);
+export const daySchema = z.union([z.enum(NAMED_DAYS), z.iso.date()]);
 /** Both days belong to the period. By default, `first` is today, and `last` is the same as `first`. */
 const requestSchema = z.strictObject({ op: z.literal('deposit'), first: daySchema.optional(), last: daySchema.optional() });
 
@@ -31,46 +25,5 @@ export const deposit = {
   op: 'deposit',
   permission: 'reports',
   requestSchema,
-  help: [
-    {
-      usage: 'deposit [today|yesterday|DATE] [LAST_DATE]',
-      description: 'what goes to the bank from the shifts that were closed on these days: by shift, with each check',
-    },
-  ],
-  parse(words, site): DepositRequest {
-    const [first, last, ...extra] = splitOptions(words, []).positional;
-    rejectExtraWords(extra, 'deposit takes a first and a last day');
-    const parse = (text: string) => parseDay(text, site);
-    return { op: 'deposit', first: parseOptional(first, parse), last: parseOptional(last, parse) };
-  },
-  formatResponse: (response: DepositResponse, site) => formatDeposit(response, site).join('\n'),
+  response: declareResponse<DepositResponse>(),
 } as const satisfies CommandDefinition;
-
-function parseDay(text: string, site: SiteFormat | null): string {
-  const named = NAMED_DAYS.find((name) => name === text.toLowerCase());
-  if (named !== undefined || daySchema.safeParse(text).success) return named ?? text;
-  if (site === null) throw new FormatRequiredError();
-  const day = parseTypedDate(text, false, site.region);
-  if (day !== null) return day;
-  throw new ParseError(`a day is today, yesterday, ${formatTypedDate(EXAMPLE_DAY, site.region)} or ${EXAMPLE_DAY}, not ${quote(text)}`);
-}
-
-function formatDeposit(response: DepositResponse, site: SiteFormat): string[] {
-  const { first, last, sums, shifts, checks, missingChecks, otherShifts, isCutOff } = response;
-  const money = (cents: number) => formatMoney(cents, site);
-  const days = [...new Set([first, last])].map((day) => formatTypedDate(day, site.region)).join(' to ');
-  const formatSums = ({ total, cash, drops, checks: inChecks }: DepositSums) =>
-    `${money(total)} (${money(cash)} from the drawer, ${money(drops)} in safe drops, ${money(inChecks)} in checks)`;
-  const formatCheck = ({ reference, cents, sale, shift }: DrawerCheck) =>
-    `check ${JSON.stringify(reference)}, shift ${shift}, sale ${formatId(sale)}: ${money(cents)}`;
-  return [
-    shifts.length === 0 ? `no shift was closed on ${days}` : `to deposit for ${days}: ${formatSums(sums)}`,
-    ...shifts.map((row) => `  shift ${row.shift}, ${row.clerk} at kiosk ${row.kiosk}, Z report ${row.z}: ${formatSums(row)}`),
-    ...checks.map((check) => `  ${formatCheck(check)}`),
-    ...missingChecks.map((check) => `missing, and not included: ${formatCheck(check)}`),
-    ...otherShifts.map(
-      ({ shift, closedAt }) => `shift ${shift} is not included: it ${closedAt === null ? 'is still open' : 'was closed on another day'}`,
-    ),
-    ...(isCutOff ? ['this kiosk is not connected to the others, so their latest shifts may be missing'] : []),
-  ];
-}

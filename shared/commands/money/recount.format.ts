@@ -4,12 +4,8 @@ import { shiftNumberSchema } from '../../domain/ids';
 import { centsSchema, namedChecksSchema, tickedChecksSchema } from '../../domain/money/payment';
 import type { DrawerCount } from '../../domain/money/shifts';
 import { FEATURES } from '../../domain/site/features';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '../../terminal/parsing';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, requestFields } from '../fields.format';
-import { formatDrawerCount, parseCash, parseChecks, parseShiftNumber } from './shift.format';
-
-const USAGE = 'recount <money> --shift N --reason TEXT';
 
 const fields = {
   op: z.literal('recount'),
@@ -44,19 +40,7 @@ export const recount = {
   getMinVersion: ({ checks }: RecountCommand) => (checks === undefined ? FEATURES.recounts : FEATURES.bankChecks),
   requestSchema,
   commandSchema,
-  help: [
-    { usage: USAGE, description: 'a closed shift was miscounted; its Z report stays as it is' },
-    { usage: 'recount ... --checks NUMBER,...|none', description: 'also tick off its checks again' },
-  ],
-  parse(words, site): RecountRequest {
-    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift', 'checks'], { texts: { reason: REASON_LENGTH_MAX } });
-    const counted = parseCash(positional, `say how much cash was in the drawer: ${USAGE}`, site);
-    const [shift, reason] = [parseShiftNumber(options), options.get('reason')];
-    if (shift === undefined) throw new ParseError('say which shift: --shift N, as `shifts` lists it');
-    if (reason === undefined) throw new ParseError('say why: --reason TEXT');
-    return { op: 'recount', shift, counted, reason, ...parseChecks(options), ...parseRequestOptions(options) };
-  },
-  formatResponse: ({ shift, count }: ResponseTo<RecountResult>, site) => `shift ${shift}: recount after ${formatDrawerCount(count, site)}`,
+  response: declareResponse<ResponseTo<RecountResult>>(),
   logView: defineLogView({
     command: ({ shift, counted, reason }: RecountCommand) => ({ shift, counted, reason }),
     result: ({ count }: RecountResult) => ({ count }),

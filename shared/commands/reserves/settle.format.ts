@@ -3,9 +3,6 @@ import { incarnationSchema } from '../../ballot';
 import { type RequestId, reserveIdSchema } from '../../domain/ids';
 import { MAX_SALES_PER_SETTLE, type ReconciliationNote, reserveSaleSchema, type TicketNumbers } from '../../domain/reserves/reserves';
 import type { SoldItem } from '../../domain/sales/sales';
-import { toEnglish } from '../../i18n/messages';
-import { describeReconciliationNote } from '../../i18n/reserveText';
-import { formatId, formatTicketRanges } from '../../i18n/ticketText';
 import { type AppliedResult, defineLogView, type EntryDefinition } from '../definition';
 import { commandFields } from '../fields.format';
 
@@ -57,11 +54,3 @@ export const settle = {
     result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
   }),
 } as const satisfies EntryDefinition;
-
-export function formatSalesReport({ sales, notes }: OfflineSalesReport): string {
-  const saleTexts = sales.map(
-    ({ sale, items }) =>
-      `sale ${formatId(sale)} ${items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ')}`,
-  );
-  return [saleTexts.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeReconciliationNote(note))}]`)].join(' ');
-}

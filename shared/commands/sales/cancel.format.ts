@@ -2,10 +2,14 @@ import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../../domain/ids';
 import { type ItemTickets, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
 import { FEATURES } from '../../domain/site/features';
-import { formatId, formatTickets } from '../../i18n/ticketText';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitOptions } from '../../terminal/parsing';
-import { quote } from '../../terminal/typedText';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type RequiredPermission, type ResponseTo } from '../definition';
+import {
+  type AppliedResult,
+  declareResponse,
+  defineLogView,
+  type LoggedDefinition,
+  type RequiredPermission,
+  type ResponseTo,
+} from '../definition';
 import { commandFields, ownerFields, requestFields } from '../fields.format';
 
 export const restoringFields = {
@@ -46,27 +50,7 @@ export const cancel = {
   getMinVersion: ({ restoresHold }: CancelCommand) => (restoresHold ? FEATURES.reversals : 1),
   requestSchema,
   commandSchema,
-  help: [
-    {
-      usage: 'cancel <request_id>',
-      description: 'give a request up: it is never sold, or its unprinted tickets go back; show --all lists ids',
-    },
-  ],
-  parse(words): CancelRequest {
-    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const [target, ...extra] = positional;
-    if (target === undefined) throw new ParseError('say which request: cancel <requestId>, the id that its answer had');
-    rejectExtraWords(extra, 'cancel takes one request id');
-    if (!requestIdSchema.safeParse(target).success)
-      throw new ParseError(`${quote(target)} is not a valid request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
-    const requestOptions = parseRequestOptions(options);
-    if (requestOptions.id === target) throw new ParseError('a request cannot cancel itself: leave out --id, or use another id');
-    return { op: 'cancel', target, ...requestOptions };
-  },
-  formatResponse: ({ target, sale, tickets, restored }: CancelResponse) =>
-    sale === null
-      ? `${target} is cancelled: nothing was sold, and nothing will be`
-      : `${target} is cancelled: sale ${formatId(sale)} is undone, ${formatTickets(tickets)} back in the pool${formatRestored(restored)}`,
+  response: declareResponse<CancelResponse>(),
   logView: defineLogView({
     command: ({ target }: CancelCommand) => ({ target }),
     result: ({ sale, items, restored }: CancelResult) => ({
@@ -76,7 +60,3 @@ export const cancel = {
     }),
   }),
 } as const satisfies LoggedDefinition;
-
-export function formatRestored(restored: RestoredHold | undefined): string {
-  return restored === undefined ? '' : `; ${restored.n} of them on hold ${formatId(restored.hold)} again`;
-}

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../../constants';
 import { saleIdSchema } from '../../domain/ids';
-import { formatId } from '../../i18n/ticketText';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import {
   commandFields,
   countSchema,
@@ -45,7 +44,7 @@ export const confirm = {
   refusalPhrase: 'noted',
   requestSchema,
   commandSchema,
-  formatResponse: ({ sale }: ResponseTo<ConfirmResult>) => `sale ${formatId(sale)}: noted`,
+  response: declareResponse<ResponseTo<ConfirmResult>>(),
   logView: defineLogView({
     command: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
       sale,

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../../domain/ids';
 import { FEATURES } from '../../domain/site/features';
-import { formatId } from '../../i18n/ticketText';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import {
   commandFields,
   loggedPrintTargetFields,
@@ -67,7 +66,7 @@ export const print = {
   getMinVersion: ({ handOver }: PrintCommand) => (handOver ? FEATURES.pickUps : 1),
   requestSchema,
   commandSchema,
-  formatResponse: ({ sale, copies }: PrintResponse) => `sale ${formatId(sale)}: ${copies.length} claimed for the printer`,
+  response: declareResponse<PrintResponse>(),
   logView: defineLogView({
     command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
     result: ({ sale, copies, replacements }: PrintResult) => ({ sale, copies, ...(replacements && { replacements }) }),

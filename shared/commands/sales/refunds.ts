@@ -1,11 +1,7 @@
 import { z } from 'zod';
 import type { PaymentKind } from '../../domain/money/money';
 import { nameIdSchema } from '../../domain/site/site';
-import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
-import { pluralize } from '../../i18n/pluralize';
-import { formatId } from '../../i18n/ticketText';
-import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import { type CommandDefinition, declareResponse } from '../definition';
 
 const requestSchema = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
 
@@ -39,23 +35,5 @@ export const refunds = {
   op: 'refunds',
   permission: 'sell',
   requestSchema,
-  help: [{ usage: 'refunds [event]', description: 'what is left to refund of cancelled events; void refunds it' }],
-  parse(words): RefundsRequest {
-    const [event, ...extra] = splitOptions(words, []).positional;
-    rejectExtraWords(extra, 'refunds takes one event');
-    return { op: 'refunds', event: parseOptional(event, parseEventId) };
-  },
-  formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, site: MoneyFormat): string {
-    if (sales === 0) return 'nothing is left to refund';
-    const lines = due.map(
-      (refund) =>
-        `void ${formatId(refund.sale)} --ticket ${refund.tickets.map((number) => `${refund.event}/${number}`).join(',')}${refund.used ? ' --manager' : ''}  ${formatMoney(refund.total, site)} ${refund.payment}`,
-    );
-    const omittedCount = sales - due.length;
-    return [
-      ...lines,
-      ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
-      `left to refund: ${pluralize(sales, 'sale')}, ${pluralize(tickets, 'ticket')}, ${formatMoney(total, site)}; ${formatMoney(cash, site)} of it in cash`,
-    ].join('\n');
-  },
+  response: declareResponse<RefundsResponse>(),
 } as const satisfies CommandDefinition;

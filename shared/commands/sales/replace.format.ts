@@ -1,16 +1,7 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../../domain/ids';
 import { type ItemTickets, withTicketNumbers } from '../../domain/sales/sales';
-import { formatId, formatTickets } from '../../i18n/ticketText';
-import {
-  parseRequestOptions,
-  parseSaleId,
-  parseTicketOption,
-  REQUEST_OPTIONS,
-  requireOneArgument,
-  splitOptions,
-} from '../../terminal/parsing';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, loggedTicketsSchema, requestedTicketsSchema, requestFields } from '../fields.format';
 
 const fields = { op: z.literal('replace'), sale: saleIdSchema };
@@ -44,19 +35,7 @@ export const replace = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  help: [
-    {
-      usage: 'replace <sale> [--ticket [EVENT/]N,...]',
-      description: 'print lost tickets with new codes; gates refuse the old ones',
-    },
-  ],
-  parse(words): ReplaceRequest {
-    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket']);
-    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: replace <sale>, for example replace 12-1 --ticket 7'));
-    return { op: 'replace', sale, tickets: parseTicketOption(options), ...parseRequestOptions(options) };
-  },
-  formatResponse: ({ sale, tickets, notQueued }: ReplaceResponse) =>
-    `sale ${formatId(sale)}: replaced ${formatTickets(tickets)}; ${notQueued ? 'not printed here, so use Print in a window' : 'passed to the print queue'}`,
+  response: declareResponse<ReplaceResponse>(),
   logView: defineLogView({
     command: ({ sale, tickets }: ReplaceCommand) => ({ sale, ...(tickets && { n: tickets.length }) }),
     result: ({ sale, items }: ReplaceResult) => ({ sale, ...withTicketNumbers(items) }),

@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { type RequestId, saleIdSchema } from '../../domain/ids';
-import { formatId, formatPrintKinds } from '../../i18n/ticketText';
-import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, requireOneArgument, splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import { type CommandDefinition, declareResponse } from '../definition';
 import { requestFields, ticketsSchema } from '../fields.format';
 
 const requestSchema = z.strictObject({
@@ -31,12 +29,5 @@ export const reprint = {
   op: 'reprint',
   permission: 'reprint',
   requestSchema,
-  help: [{ usage: 'reprint <sale>', description: 'print its tickets again, marked COPY n' }],
-  parse(words): ReprintRequest {
-    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    const sale = parseSaleId(requireOneArgument(positional, 'say which sale: reprint <sale>, for example reprint 12-1'));
-    return { op: 'reprint', sale, ...parseRequestOptions(options) };
-  },
-  formatResponse: ({ sale, ...prints }: ReprintResponse) =>
-    `sale ${formatId(sale)}: ${prints.copies.length} on the way to the printer, ${formatPrintKinds(prints)}`,
+  response: declareResponse<ReprintResponse>(),
 } as const satisfies CommandDefinition;

@@ -5,20 +5,9 @@ import { centsSchema } from '../../domain/money/payment';
 import type { Refund } from '../../domain/money/takings';
 import { type ItemTickets, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
 import { FEATURES } from '../../domain/site/features';
-import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
-import { formatId, formatTickets } from '../../i18n/ticketText';
-import {
-  ParseError,
-  parseRequestOptions,
-  parseSaleId,
-  parseTicketOption,
-  REQUEST_OPTIONS,
-  rejectExtraWords,
-  splitOptions,
-} from '../../terminal/parsing';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, loggedTicketsSchema, requestedTicketsSchema, requestFields } from '../fields.format';
-import { formatRestored, restoringFields } from './cancel.format';
+import { restoringFields } from './cancel.format';
 
 const fields = {
   op: z.literal('void'),
@@ -80,35 +69,7 @@ export const voidSale = {
   getMinVersion: ({ unpaid, restoresHold }: VoidCommand) => (unpaid || restoresHold ? FEATURES.reversals : 1),
   requestSchema,
   commandSchema,
-  help: [
-    {
-      usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--reason TEXT]',
-      description: 'refund a sale, such as 12-1, or some of its tickets; --manager: also used ones',
-    },
-    { usage: 'void <sale> --payment-failed', description: 'its own shift expects less; only the cash part of a card sale goes back' },
-  ],
-  parse(words): VoidRequest {
-    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket'], {
-      flags: ['manager', 'payment-failed'],
-      texts: { reason: REASON_LENGTH_MAX },
-    });
-    const [sale, ...extra] = positional;
-    if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12-1');
-    rejectExtraWords(extra, 'void takes one sale');
-    const [manager, reason] = [options.has('manager') || undefined, options.get('reason')];
-    const unpaid = options.has('payment-failed') || undefined;
-    return {
-      op: 'void',
-      sale: parseSaleId(sale),
-      tickets: parseTicketOption(options),
-      manager,
-      reason,
-      unpaid,
-      ...parseRequestOptions(options),
-    };
-  },
-  formatResponse: ({ sale, tickets, used, refund, unpaid, restored }: VoidResponse, site) =>
-    `sale ${formatId(sale)}: ${unpaid ? 'payment failed; ' : ''}refunded ${formatRefund(refund, site)} for ${formatTickets(tickets)}${formatUsedTickets(used)}${formatRestored(restored)}`,
+  response: declareResponse<VoidResponse>(),
   logView: defineLogView({
     command: ({ sale, tickets, reason, undo, unpaid }: VoidCommand) => ({
       sale,
@@ -126,15 +87,3 @@ export const voidSale = {
     }),
   }),
 } as const satisfies LoggedDefinition;
-
-function formatRefund({ cash, card, check, owed }: Refund, site: MoneyFormat): string {
-  if (check !== undefined) return `the check of ${formatMoney(check, site)} (hand it back)`;
-  if (owed !== undefined) return `${formatMoney(owed, site)} (owed by the business office)`;
-  const parts = [cash > 0 ? formatMoney(cash, site) : '', card > 0 ? `${formatMoney(card, site)} by card` : ''];
-  return parts.filter((part) => part !== '').join(' and ') || 'nothing';
-}
-
-function formatUsedTickets(used: readonly ItemTickets[]): string {
-  const numbers = used.flatMap(({ tickets }) => tickets);
-  return numbers.length === 0 ? '' : `; ${numbers.length} of them were used, and their places stay taken`;
-}

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import { formatClockTime } from '../../i18n/formatters';
-import { type LocalizedMessage, toEnglish } from '../../i18n/messages';
-import { splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import type { LocalizedMessage } from '../../i18n/messages';
+import { type CommandDefinition, declareResponse } from '../definition';
 
 /** The status of a kiosk's automatic backups. */
 export interface BackupState {
@@ -20,16 +18,12 @@ export interface BackupState {
 export const backupTargetSchema = z.string().min(1).max(1_000);
 const requestSchema = z.strictObject({ op: z.literal('backups'), target: backupTargetSchema.optional() });
 
+export type BackupsRequest = z.infer<typeof requestSchema>;
+export type BackupsResponse = { readonly ok: true; readonly op: 'backups' } & BackupState;
+
 export const backups = {
   op: 'backups',
   permission: 'kiosks',
   requestSchema,
-  help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
-  parse: (words): z.infer<typeof requestSchema> => ({ op: 'backups', target: splitOptions(words, []).positionalText || undefined }),
-  formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState, site): string {
-    if (target === null) return 'this kiosk makes no backups: give the full path of a folder or a stick';
-    const lastGood = lastGoodAt === null ? 'none' : formatClockTime(lastGoodAt, site);
-    const failure = error === null ? '' : `\nthe last attempt failed: ${toEnglish(error)}`;
-    return `backups go to ${target}; last good one: ${lastGood}${isRunning ? '; one is being made' : ''}${failure}`;
-  },
+  response: declareResponse<BackupsResponse>(),
 } as const satisfies CommandDefinition;

@@ -1,7 +1,5 @@
 import { z } from 'zod';
-import { formatTypedDate } from '../../i18n/formatters';
-import { ParseError } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import { type CommandDefinition, declareResponse } from '../definition';
 
 const requestSchema = z.strictObject({
   op: z.literal('clock'),
@@ -22,11 +20,5 @@ export const clock = {
   op: 'clock',
   permission: 'admit',
   requestSchema,
-  help: [{ usage: 'clock machine|site', description: 'say which time is right, if a cut-off gate asks after its clock has jumped' }],
-  parse([right, ...rest]): ClockRequest {
-    if ((right !== 'machine' && right !== 'site') || rest.length > 0) throw new ParseError('say which time is right: clock machine|site');
-    return { op: 'clock', right };
-  },
-  formatResponse: ({ time }: ClockResponse, { region }) =>
-    `it is ${formatTypedDate(time.replace(' ', 'T'), region)} here, until the other kiosks tell the time again`,
+  response: declareResponse<ClockResponse>(),
 } as const satisfies CommandDefinition;

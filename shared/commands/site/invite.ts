@@ -1,14 +1,9 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../../constants';
-import { flows } from '../../i18n/en/flows';
-import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
-import { type LocalizedMessage, toEnglish } from '../../i18n/messages';
-import { formatId } from '../../i18n/ticketText';
-import { type Options, rejectExtraWords, splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import type { LocalizedMessage } from '../../i18n/messages';
+import { type CommandDefinition, declareResponse } from '../definition';
 import { requestFields } from '../fields.format';
-import { formatStranded } from './change.format';
 
 /** The name of a joining kiosk. It is written to log files, so it must not contain control characters. */
 export const joinerNameSchema = z
@@ -24,11 +19,7 @@ const changeIdsSchema = z.array(z.string().regex(/^[0-9a-f]{6}$/, 'must be the i
 export const choiceSchema = z.strictObject({ without: changeIdsSchema.optional(), with: changeIdsSchema.optional() });
 export type HandInChoice = z.infer<typeof choiceSchema>;
 
-export function parseChoice(options: Options): HandInChoice {
-  return { without: options.get('without')?.split(','), with: options.get('with')?.split(',') };
-}
-
-const INVITATION_ACTIONS = ['show', 'accept', 'decline'] as const;
+export const INVITATION_ACTIONS = ['show', 'accept', 'decline'] as const;
 
 const requestSchema = z.strictObject({
   op: z.literal('invite'),
@@ -151,127 +142,10 @@ export const invite = {
   op: 'invite',
   permission: 'kiosks',
   requestSchema,
-  help: [
-    { usage: 'invite [--name NAME]', description: 'show a code with which one new machine can join the site within ten minutes' },
-    { usage: 'invite --no-vote [--name NAME]', description: 'the same for a machine that is not always on; it sells, but does not vote' },
-    { usage: 'invite cancel', description: 'make that code invalid' },
-    { usage: 'invite show', description: 'what became of that code, and what a machine that starts over hands in' },
-    { usage: 'invite accept [--without ID,...] [--with ID,...]', description: 'enter what it hands in, without or with these changes' },
-    { usage: 'invite decline', description: 'let it start over without them' },
-  ],
-  parse(words): InviteRequest {
-    if (words.join() === 'cancel') return { op: 'invite', cancel: true };
-    const action = INVITATION_ACTIONS.find((other) => other === words.join());
-    if (action !== undefined) return { op: 'invite', action };
-    if (words[0] === 'accept') {
-      const { positional, options } = splitOptions(words.slice(1), ['without', 'with']);
-      rejectExtraWords(positional, 'use invite accept [--without ID,...] [--with ID,...]');
-      return { op: 'invite', action: 'accept', ...parseChoice(options) };
-    }
-    const { positional, options } = splitOptions(words, [], { flags: ['no-vote'], texts: { name: KIOSK_NAME_LENGTH_MAX } });
-    rejectExtraWords(positional, 'use invite [--no-vote] [--name NAME], or invite cancel, show, accept or decline');
-    return { op: 'invite', name: options.get('name'), noVote: options.has('no-vote') || undefined };
-  },
-  formatResponse(response: InviteResponse, site: MoneyFormat): string {
-    if ('invitation' in response) return formatInvitation(response.invitation, site);
-    return formatInvitation('cancelled' in response ? { state: 'none' } : { state: 'open', ...response }, site);
-  },
+  response: declareResponse<InviteResponse>(),
 } as const satisfies CommandDefinition;
-
-const HAND_IN_OUTCOMES: Record<StartedOver['handIn'], string> = {
-  accepted: 'its data are entered',
-  declined: 'its data were declined',
-  none: 'it had nothing to hand in',
-  stolen: 'it was marked as stolen, and has handed in nothing',
-};
-
-function formatLost({ sales, cents, events }: HandInSummary['lost'], site: MoneyFormat): string {
-  return `sales for events that this site lacks (${events.join(', ')}): ${sales}, for ${formatMoney(cents, site)}`;
-}
-
-export function formatUncertain({ sales, cents, refunded, used, numbers = [] }: UncertainReport, site: MoneyFormat): string {
-  const counts = `may have happened, and can't be entered: sales: ${sales}, for ${formatMoney(cents, site)}; refunded tickets: ${refunded}; used tickets: ${used}`;
-  const advice = numbers.length === 0 ? [] : [flows.handIn.paid];
-  return [counts, ...numbers.map(({ state, tickets }) => flows.handIn.numbers[state](tickets)), ...advice].join('\n');
-}
-
-export function formatRefundedTwice({ tickets, cents }: HandInSummary['refundedTwice'], site: MoneyFormat): string {
-  return `tickets refunded twice, there and here: ${tickets}, for ${formatMoney(cents, site)}; that much more was paid out than the books say`;
-}
-
-export function formatLeftBehind(kiosk: KioskId): string {
-  return `kiosk ${kiosk} is new to this site, and counts as left behind; while it runs with another log, it stops the sales here; retire ${kiosk} ends that`;
-}
-
-export function formatOffSale({ event, n }: HandInSummary['offSale'][number]): string {
-  return `refunded seats of ${event} that stay off sale, since the other side may have sold them again: ${n}; once it has handed in everything, raise the capacity by as many`;
-}
 
 /** Returns an id that names none of the proposed changes. Ignoring it would enter what the manager wants to leave out. */
 export function findUnknownChange({ changes = [] }: Pick<HandInQuestion, 'changes'>, choice: HandInChoice): string | undefined {
   return [...(choice.without ?? []), ...(choice.with ?? [])].find((id) => !changes.some((change) => change.id === id));
-}
-
-export function formatChanges(changes: readonly HandInChange[]): string[] {
-  return changes.map(({ note, id, unticked }) => {
-    if (unticked !== undefined) return `  ${toEnglish(note)}; left out, because ${toEnglish(unticked)} (--with ${id} enters it too)`;
-    return `  ${toEnglish(note)}${id === undefined ? '' : ` (--without ${id} leaves this out)`}`;
-  });
-}
-
-function formatInvitation(view: InvitationView, site: MoneyFormat): string {
-  switch (view.state) {
-    case 'open':
-      return `code ${view.code}, address ${view.addresses.join(' or ')}; it works once, within ten minutes`;
-    case 'starting_over': {
-      const { kiosk, asking } = view;
-      if (asking === null) return `kiosk ${kiosk} is starting over`;
-      const { exits, undone, shifts, uncertain, refundedTwice, shiftNotes = [], reserveNotes = [] } = asking;
-      return [
-        `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
-        `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
-        ...formatChanges(asking.changes ?? []),
-        ...(exits + undone === 0 ? [] : [`exits: ${exits}; undone scans: ${undone}`]),
-        ...(shifts.count === 0 ? [] : [`opened shifts: ${shifts.count}, with floats of ${formatMoney(shifts.cents, site)}`]),
-        ...(refundedTwice.tickets === 0 ? [] : [formatRefundedTwice(refundedTwice, site)]),
-        ...asking.offSale.map(formatOffSale),
-        ...asking.stolen.map((other) => `that kiosk ${other} was stolen`),
-        ...asking.leftBehind.map(formatLeftBehind),
-        ...(uncertain.sales + uncertain.refunded + uncertain.used === 0 ? [] : [formatUncertain(uncertain, site)]),
-        ...(asking.lost.sales === 0 ? [] : [`${formatLost(asking.lost, site)}; they are not entered`]),
-        'invite accept enters them; invite decline lets it start over without them, and its tickets stay unknown here',
-        ...[...reserveNotes, ...shiftNotes].map(toEnglish),
-      ].join('\n');
-    }
-    case 'used': {
-      const { kiosk, name, startedOver } = view;
-      if (startedOver === undefined) return `a machine has joined as kiosk ${kiosk} (${name})`;
-      const { handIn, lost, uncertain, refundedTwice, shiftNotes = [], distrusted, differences, lastSold = [] } = startedOver;
-      return [
-        `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${distrusted && handIn === 'none' ? 'nothing was entered' : HAND_IN_OUTCOMES[handIn]}`,
-        ...(lost === undefined
-          ? []
-          : [`not entered: ${formatLost(lost, site)}; create these events, and import its old data before you sell for them`]),
-        ...(distrusted === undefined
-          ? []
-          : [
-              `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, site)})`}; import its old data only if you are sure that no thief has reached it`,
-            ]),
-        ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
-        ...(refundedTwice === undefined ? [] : [formatRefundedTwice(refundedTwice, site)]),
-        ...[...(startedOver.reserveNotes ?? []), ...shiftNotes].map(toEnglish),
-        ...(startedOver.isDamaged ? ['its data are damaged or were changed, so sales may be missing'] : []),
-        ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
-        ...(startedOver.stranded === undefined ? [] : [formatStranded(startedOver.stranded)]),
-        ...lastSold.map(
-          ({ reserve, event, upTo }) =>
-            `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}${lost ? '' : `; ${event}=0 frees all the rest, which is right unless its data were an old copy`}`,
-        ),
-      ].join('\n');
-    }
-    case 'failed':
-      return 'a machine has used the code, but may not have joined; give it a new one';
-    default:
-      return 'no code of this kiosk is valid now';
-  }
 }

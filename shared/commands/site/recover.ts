@@ -2,8 +2,7 @@ import { z } from 'zod';
 import type { KioskId } from '../../ballot';
 import { MAX_CAPACITY, MAX_EVENTS } from '../../constants';
 import { nameIdSchema } from '../../domain/site/site';
-import { ParseError, parseEventNumber, parseNameId, splitList, splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import { type CommandDefinition, declareResponse } from '../definition';
 
 /** For each event, how many tickets may have been sold in the part of the log that is lost. */
 export const unseenSchema = z.array(z.strictObject({ event: nameIdSchema, n: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_EVENTS);
@@ -34,20 +33,5 @@ export const recover = {
   op: 'recover',
   permission: 'kiosks',
   requestSchema,
-  help: [
-    {
-      usage: 'recover <site> event=N ... | nothing-since',
-      description: 'after a majority was lost for good: go on with this kiosk alone; N is how many tickets may have been sold unseen',
-    },
-  ],
-  parse(words): RecoverRequest {
-    const [site, ...counts] = splitOptions(words, []).positional;
-    if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
-    const base = { op: 'recover', site: parseNameId(site, 'site') } as const;
-    if (/^nothing[-_]since$/i.test(counts.join())) return { ...base, nothingSince: true };
-    const unseen = splitList(counts).map(parseEventNumber);
-    return unseen.length === 0 ? base : { ...base, unseen };
-  },
-  formatResponse: ({ generation, away, heldBack }: RecoverResponse) =>
-    `generation ${generation} of the site has begun at this kiosk${heldBack === undefined ? '' : `, and holds back ${heldBack.map(({ event, n }) => `${n} of ${event}`).join(', ')}`}${away.length === 0 ? '' : `; if kiosk ${away.join(' or ')} turns up, let it start over`}`,
+  response: declareResponse<RecoverResponse>(),
 } as const satisfies CommandDefinition;

@@ -1,11 +1,8 @@
 import { z } from 'zod';
 import type { KioskId, Slot } from '../../ballot';
-import { toWallClock } from '../../domain/day';
-import { rejectExtraWords, splitOptions } from '../../terminal/parsing';
-import type { CommandDefinition } from '../definition';
+import { type CommandDefinition, declareResponse } from '../definition';
 import { countSchema } from '../fields.format';
 import type { Role } from './status';
-import { nameTraceEvent } from './traceEvents';
 
 const requestSchema = z.strictObject({
   op: z.literal('trace'),
@@ -133,47 +130,11 @@ export interface TraceResponse {
   readonly events: readonly TraceEvent[];
 }
 
-/** The width of the column with a message's type, as in the transcripts, but with the first of the two spaces after it. */
-const TYPE_WIDTH = 12;
-
 export const trace = {
   op: 'trace',
   permission: 'kiosks',
   requestSchema,
-  help: [
-    { usage: 'trace [--watch] [--json]', description: 'the Paxos messages that this kiosk sent and received; --watch: also those to come' },
-  ],
-  parse(words): TraceRequest {
-    const { positional, options } = splitOptions(words, [], { flags: ['watch', 'json'] });
-    rejectExtraWords(positional, 'trace stands alone, or with --watch or --json');
-    return { op: 'trace', watch: options.has('watch') || undefined, json: options.has('json') || undefined };
-  },
-  formatResponse(response: TraceResponse): string {
-    return [`kiosk ${response.kiosk}: ${response.role}, promised ${response.ballot}`, ...formatTraceEvents(response, 0)].join('\n');
-  },
+  response: declareResponse<TraceResponse>(),
 } as const satisfies CommandDefinition;
 
 export type TraceEventName = MessageType | Exclude<TraceEvent['kind'], 'message'>;
-
-/**
- * Formats a kiosk's events as lines, with the site's time of day. Lines in brackets give the date, and say where events are left out.
- * @param after the `seq` of the last event that was printed before these, or 0
- */
-export function formatTraceEvents(
-  { kiosk, timeZone, events }: Pick<TraceResponse, 'kiosk' | 'timeZone' | 'events'>,
-  after: number,
-): string[] {
-  // A trace is compared with log files, so it has ISO 8601 times in every region.
-  const times = events.map(({ at }) => new Date(toWallClock(at, timeZone) + (at % 1_000)).toISOString().split(/[TZ]/));
-  return events.flatMap((event, index) => {
-    const [date, time] = times[index]!;
-    const isNewDay = index === 0 ? after === 0 : date !== times[index - 1]![0];
-    const skippedCount = event.seq - (events[index - 1]?.seq ?? after) - 1;
-    const who = event.kind === 'message' ? `${event.from} ${event.isMissed ? '-x' : '->'} ${event.to}` : String(kiosk);
-    return [
-      ...(skippedCount > 0 ? [`(${skippedCount} skipped)`] : []),
-      ...(isNewDay ? [`(${date}, ${timeZone})`] : []),
-      `${time}  ${who.padEnd(6)}  ${nameTraceEvent(event).padEnd(TYPE_WIDTH)} ${event.text}`,
-    ];
-  });
-}

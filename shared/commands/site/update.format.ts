@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { slotSchema } from '../../ballot';
 import { packageSchema } from '../../domain/site/updates';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '../../terminal/parsing';
-import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, countSchema, requestFields } from '../fields.format';
 
 const op = z.literal('update');
@@ -27,9 +26,7 @@ const commandSchema = z.strictObject({
 
 export type UpdateRequest = z.infer<typeof requestSchema>;
 export type UpdateCommand = z.infer<typeof commandSchema>;
-type UpdateResult = AppliedResult<'update'>;
-
-const USAGE = 'update finish';
+export type UpdateResult = AppliedResult<'update'>;
 
 /** The steps of an update. Each kiosk takes a turn to restart and ends it, and then a manager finishes the update. */
 export const update = {
@@ -38,13 +35,7 @@ export const update = {
   refusalPhrase: 'changed',
   requestSchema,
   commandSchema,
-  help: [{ usage: USAGE, description: 'back up and finish the update; the old version then no longer runs' }],
-  parse(words): UpdateRequest {
-    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    if (positional.join(' ').toLowerCase() !== 'finish') throw new ParseError(`say: ${USAGE}`);
-    return { op: 'update', action: { kind: 'finish' }, ...parseRequestOptions(options) };
-  },
-  formatResponse: (_: ResponseTo<UpdateResult>) => 'update: done',
+  response: declareResponse<ResponseTo<UpdateResult>>(),
   logView: defineLogView({
     command: ({ action }: UpdateCommand) => ({ step: action.kind, ...(action.kind === 'take-turn' && { package: action.package }) }),
     result: (_: UpdateResult) => ({}),

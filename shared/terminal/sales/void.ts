@@ -1,0 +1,54 @@
+import type { VoidRequest, VoidResponse } from '../../commands/sales/void.format';
+import { REASON_LENGTH_MAX } from '../../constants';
+import type { Refund } from '../../domain/money/takings';
+import type { ItemTickets } from '../../domain/sales/sales';
+import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
+import { formatId, formatTickets } from '../../i18n/ticketText';
+import type { CommandWords } from '../definition';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitOptions } from '../parsing';
+import { parseSaleId, parseTicketOption } from './arguments';
+import { formatRestored } from './cancel';
+
+export const voidWords = {
+  help: [
+    {
+      usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--reason TEXT]',
+      description: 'refund a sale, such as 12-1, or some of its tickets; --manager: also used ones',
+    },
+    { usage: 'void <sale> --payment-failed', description: 'its own shift expects less; only the cash part of a card sale goes back' },
+  ],
+  parse(words): VoidRequest {
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket'], {
+      flags: ['manager', 'payment-failed'],
+      texts: { reason: REASON_LENGTH_MAX },
+    });
+    const [sale, ...extra] = positional;
+    if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12-1');
+    rejectExtraWords(extra, 'void takes one sale');
+    const [manager, reason] = [options.has('manager') || undefined, options.get('reason')];
+    const unpaid = options.has('payment-failed') || undefined;
+    return {
+      op: 'void',
+      sale: parseSaleId(sale),
+      tickets: parseTicketOption(options),
+      manager,
+      reason,
+      unpaid,
+      ...parseRequestOptions(options),
+    };
+  },
+  formatResponse: ({ sale, tickets, used, refund, unpaid, restored }: VoidResponse, site) =>
+    `sale ${formatId(sale)}: ${unpaid ? 'payment failed; ' : ''}refunded ${formatRefund(refund, site)} for ${formatTickets(tickets)}${formatUsedTickets(used)}${formatRestored(restored)}`,
+} as const satisfies CommandWords;
+
+function formatRefund({ cash, card, check, owed }: Refund, site: MoneyFormat): string {
+  if (check !== undefined) return `the check of ${formatMoney(check, site)} (hand it back)`;
+  if (owed !== undefined) return `${formatMoney(owed, site)} (owed by the business office)`;
+  const parts = [cash > 0 ? formatMoney(cash, site) : '', card > 0 ? `${formatMoney(card, site)} by card` : ''];
+  return parts.filter((part) => part !== '').join(' and ') || 'nothing';
+}
+
+function formatUsedTickets(used: readonly ItemTickets[]): string {
+  const numbers = used.flatMap(({ tickets }) => tickets);
+  return numbers.length === 0 ? '' : `; ${numbers.length} of them were used, and their places stay taken`;
+}
