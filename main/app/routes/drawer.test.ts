@@ -5,8 +5,8 @@ import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
 import type { Approval } from '../../../shared/api/session';
 import type { ShiftCommand } from '../../../shared/commands/money/shift.format';
-import { shifts } from '../../../shared/commands/money/shifts';
 import type { Permission } from '../../../shared/constants';
+import { shiftsWords } from '../../../shared/terminal/money/shifts';
 import { tempPath } from '../../../shared/testing/folder';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
@@ -168,7 +168,7 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', clerk: 'mia', action: { kind: 'in', shift: 1, cents: 2_000, reason: 'bank' } });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 10_600 } });
     state.shop = new ShopState(state.shop.snapshot());
-    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
+    expect(shiftsWords.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, Z report 1: $106.00 expected, $106.00 counted, difference $0.00',
       '  $100.00 at the start, $36.00 sold in cash, $0.00 refunded in cash, $20.00 paid in, $50.00 paid out',
       '  12/31/1969, 4:00 PM paid out $50.00 by ann, approved by mia: "safe"',
@@ -186,7 +186,7 @@ describe('a shift’s report', () => {
     const drop = (cents: number) => ({ op: 'shift', action: { kind: 'drop', shift: 1, cents }, approver: 'mia' });
     expect([apply(drop(13_601)).ok, apply(drop(10_000)).ok]).toEqual([false, true]);
     state.shop = new ShopState(state.shop.snapshot());
-    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
+    expect(shiftsWords.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, open: $36.00 expected',
       '  $100.00 at the start, $36.00 sold in cash, $0.00 refunded in cash, $0.00 paid in, $0.00 paid out, $100.00 dropped in the safe',
       '  12/31/1969, 4:00 PM safe drop of $100.00 by ann, approved by mia',
@@ -202,7 +202,7 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 99_000 } });
     apply({ op: 'recount', shift: 1, counted: 9_900, reason: 'mistyped', clerk: 'mia' });
     expect(
-      shifts
+      shiftsWords
         .formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS)
         .split('\n')
         .slice(2),
@@ -221,7 +221,7 @@ describe('a shift’s report', () => {
     const reportedSince = { ...shift.totals.back, cash: { ...shift.totals.back.cash, cents: 5_000 } };
     const late = { ...shift, closed: { ...shift.closed!, reportedSince } };
     expect(
-      shifts
+      shiftsWords
         .formatResponse({ ok: true, op: 'shifts', shifts: [late] }, VENUE_SETTINGS)
         .split('\n')
         .slice(2),
@@ -237,7 +237,7 @@ describe('a shift’s report', () => {
     for (const _ of [1, 2]) apply({ op: 'payment', sale: '6.1', payment: { kind: 'card' }, clerk: 'bob', approver: 'mia' });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 14_900 } });
     state.shop = new ShopState(state.shop.snapshot());
-    expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
+    expect(shiftsWords.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, Z report 1: $150.00 expected, $149.00 counted, difference -$1.00',
       '  $150.00 at the start, $0.00 sold in cash, $0.00 refunded in cash, $0.00 paid in, $0.00 paid out',
       '  12/31/1969, 4:00 PM corrected the float from $100.00 to $150.00 by ann',
@@ -255,7 +255,7 @@ describe('a shift’s report', () => {
     [10_500, ['  started with $5.00 more than the last count']],
   ])('compares a float of %i cents with the last count in the client', async (float, lines) => {
     const { report } = await createKiosk();
-    const text = shifts.formatResponse(
+    const text = shiftsWords.formatResponse(
       { ok: true, op: 'shifts', shifts: [{ ...(await report()), float, lastCount: 10_000 }] },
       VENUE_SETTINGS,
     );

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import * as fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
-import { importLedger } from '../../../shared/commands/handIn/import.format';
-import { invite } from '../../../shared/commands/site/invite';
+import { importWords } from '../../../shared/terminal/handIn/import';
+import { inviteWords } from '../../../shared/terminal/site/invite';
 import { byDepth } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
@@ -55,7 +55,7 @@ it("enters only its own kiosk's offline work from a ledger, and the question has
     expect(entered.sort()).toEqual(allowed.map(toId).sort());
     expect(countNews(asking) > 0).toBe(entered.length > 0);
     const invitation = { state: 'starting_over', kiosk: 2, name: null, asking } as const;
-    const question = invite.formatResponse({ ok: true, op: 'invite', invitation }, VENUE_SETTINGS);
+    const question = inviteWords.formatResponse({ ok: true, op: 'invite', invitation }, VENUE_SETTINGS);
     for (const [index] of allowed) expect(question).toMatch(new RegExp(COMMANDS[index]![1]!));
     expect(report).toMatchObject({ ok: true, differences: allowed.length < picked.length ? expect.any(String) : null });
     expect(site.shop.shifts.view(1)).toEqual(drawer);
@@ -176,7 +176,7 @@ it.each<[string, (site: TestLog) => unknown]>([
   prepare(site);
   const report = await site.enter(await readDisk(other, 2));
   assert(report.ok);
-  const response = importLedger.formatResponse({ ...report, op: 'import', requestId: 'r', slot: 1 }, VENUE_SETTINGS);
+  const response = importWords.formatResponse({ ...report, op: 'import', requestId: 'r', slot: 1 }, VENUE_SETTINGS);
   for (const told of [response, await readFile(report.differences!, 'utf8')]) expect(told).toContain(`\n${text}\nIf a customer has paid`);
 });
 

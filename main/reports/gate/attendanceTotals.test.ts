@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { ReportQuery } from '../../../shared/api/reports';
-import { attendance } from '../../../shared/commands/gate/attendance';
 import { DAY_MS, HOUR_MS } from '../../../shared/constants';
+import { attendanceWords } from '../../../shared/terminal/gate/attendance';
 import { slowIt } from '../../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import type { ShopState } from '../../core/tickets';
@@ -131,7 +131,7 @@ it('the client says who came, and for one event also where and when', async () =
   run(shop, buy('sale', '2 match', { at: STARTS }));
   const ask = async (event?: string) => {
     const response = await handleAttendance({ op: 'attendance', event }, shop, totals, 'Europe/Berlin');
-    return response.ok && response.op === 'attendance' ? attendance.formatResponse(response, VENUE_SETTINGS).split('\n') : response;
+    return response.ok && response.op === 'attendance' ? attendanceWords.formatResponse(response, VENUE_SETTINGS).split('\n') : response;
   };
   const kinds = ['Event match: 1 admitted, 1 inside', '  price Adult: 0; sold: 2', '  list Students: 1; listed: 100'];
   expect(await ask()).toEqual([...kinds, 'Event gala: 1 admitted, 1 inside', kinds[2]]);

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import { isOnline } from '../../../shared/readiness/members';
-import { parseKioskAndAddress } from '../../../shared/terminal/parsing';
+import { parseKioskAndAddress } from '../../../shared/terminal/site/arguments';
 import { useOverwriteCheck } from '../../features/actions/edits';
 import { messages } from '../../messages';
 import { TextField } from '../../ui/fields';

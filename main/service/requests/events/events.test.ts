@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { event as eventDefinition } from '../../../../shared/commands/events/event.format';
+import { eventWords } from '../../../../shared/terminal/events/event';
 import { applyOne, bootstrapSite, event } from '../../../core/tickets/fixtures';
 import { createTypedKiosk } from '../testing/typedKiosk';
 
@@ -131,7 +131,7 @@ it('a new start says that used tickets stay used', async () => {
 
 it('the response names a quota below what is sold, a comp that costs money, and an event with only comps', async () => {
   const { shop, type } = open();
-  const say = async (line: string) => eventDefinition.formatResponse((await type(line)) as never, shop.venueSettings!);
+  const say = async (line: string) => eventWords.formatResponse((await type(line)) as never, shop.venueSettings!);
   await type('buy 3 first/adult');
   expect(await say('event change first --quota adult=3')).not.toContain('BELOW');
   expect(await say('event change first --quota adult=2')).toMatch(/quota of 2 for \w+ is BELOW the 3 sold/);

@@ -2,13 +2,7 @@ import type { GateGroup, GroupQuery } from '../../../../shared/api/gateGroups';
 import { type Refusal, type RefusalReason, refusalFactory } from '../../../../shared/api/responses';
 import type { GateTicket } from '../../../../shared/api/service';
 import type { CommandBase } from '../../../../shared/commands';
-import {
-  type AdmitCommand,
-  type AdmitRequest,
-  formatGuest,
-  type GateQuery,
-  type ScannedTicketRef,
-} from '../../../../shared/commands/gate/admit.format';
+import type { AdmitCommand, AdmitRequest, GateQuery, ScannedTicketRef } from '../../../../shared/commands/gate/admit.format';
 import type { VerifyRequest, VerifyResponse } from '../../../../shared/commands/gate/verify';
 import { OPERATOR } from '../../../../shared/domain/clerks/clerks';
 import { getDayRange } from '../../../../shared/domain/day';
@@ -18,6 +12,7 @@ import { isSeasonList } from '../../../../shared/domain/gate/listEvents';
 import { formatClockTime, formatNumericDate } from '../../../../shared/i18n/formatters';
 import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
+import { formatGuest } from '../../../../shared/terminal/gate/admit';
 import { commandFingerprint, deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot } from '../../../core/tickets';
 import { verifyCode } from '../../../io/site/ticketCode';
 import { final, refusedHere } from '../../outbox/attempt';

@@ -1,13 +1,14 @@
 /** Admits by the name under which a sale is kept for pick-up. It needs no network, and no paper. */
 
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import { type AdmitCommand, formatGuest } from '../../../../shared/commands/gate/admit.format';
+import type { AdmitCommand } from '../../../../shared/commands/gate/admit.format';
 import { gateAcceptsEvent } from '../../../../shared/domain/events/eventTimes';
 import type { NamedGuest } from '../../../../shared/domain/gate/groups';
 import { hasWholeWords } from '../../../../shared/domain/sales/search';
 import { WILL_CALL_ROWS_MAX, type WillCallSale } from '../../../../shared/domain/sales/willCall';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
+import { formatGuest } from '../../../../shared/terminal/gate/admit';
 import type { EngineReader } from '../../../core/engine';
 import type { Sale } from '../../../core/tickets';
 import { searchWillCall } from '../../../reports/sales/willCall';

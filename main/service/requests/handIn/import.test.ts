@@ -4,8 +4,9 @@ import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
 import type { Refusal } from '../../../../shared/api/responses';
 import type { Command } from '../../../../shared/commands';
-import { type ImportRequest, importLedger } from '../../../../shared/commands/handIn/import.format';
+import type { ImportRequest } from '../../../../shared/commands/handIn/import.format';
 import { DATA_FORMAT } from '../../../../shared/constants';
+import { importWords } from '../../../../shared/terminal/handIn/import';
 import { splitWords } from '../../../../shared/terminal/words';
 import { tempPath } from '../../../../shared/testing/folder';
 import { recovery } from '../../../core/tickets/fixtures';
@@ -79,7 +80,7 @@ it.each(['a data folder', 'a damaged data folder', 'a backup'])('withholds a res
   const response = await runImport(site, { file });
   const reserveNotes = [{ code: 'lost_reserves_withheld' }, { values: ['3.1', 1, 'match', '1-10'] }];
   expect(response).toMatchObject({ ok: source !== 'a damaged data folder', reserveNotes });
-  const text = response.ok ? importLedger.formatResponse(response as never, site.shop.venueSettings!) : response.message;
+  const text = response.ok ? importWords.formatResponse(response as never, site.shop.venueSettings!) : response.message;
   expect(text).toContain('reserve 3-1 of kiosk 1: match 1-10');
   expect(site.shop.events()[0]!.withheld).toMatchObject([{ numbers: [[1, 10]] }]);
 });
@@ -119,7 +120,7 @@ it.each(['timeout', 'no_majority'] as const)('says after %s how far it has got, 
   expect(text).not.toMatch(/step|any .*kiosk/);
   const [, line] = /at this kiosk:\s+import (.*)$/.exec(text)!;
   expect(line).toBe(`"${file}" --accept --id import`);
-  expect(await runImport(site, importLedger.parse(splitWords(line!)))).toMatchObject({ ok: true, sales: { length: 50 } });
+  expect(await runImport(site, importWords.parse(splitWords(line!)))).toMatchObject({ ok: true, sales: { length: 50 } });
 });
 
 it('leaves out a pay-out that was entered again, unless it is asked for', async () => {
@@ -129,10 +130,10 @@ it('leaves out a pay-out that was entered again, unless it is asked for', async 
   site.apply(recovery());
   for (const log of [other, site]) log.execute({ op: 'shift', action: { kind: 'out', shift: 1, cents: 1_500, reason: 'Ice' } });
   await writeDataFolder(file, other.entries);
-  const question = importLedger.formatResponse((await runImport(site, { file })) as never, site.shop.venueSettings!);
+  const question = importWords.formatResponse((await runImport(site, { file })) as never, site.shop.venueSettings!);
   const [, option] = /\(Ice\); left out, because the same amount .* \((--with \w+) /.exec(question)!;
   const expectAfter = async (words: string) => {
-    await runImport(site, importLedger.parse([file, ...words.split(' ')]));
+    await runImport(site, importWords.parse([file, ...words.split(' ')]));
     return site.shop.shifts.view(1)!.expected;
   };
   expect([await expectAfter('--accept'), await expectAfter(`--accept ${option}`)]).toEqual([8_500, 7_000]);
@@ -147,8 +148,8 @@ it('enters the sales at once, and asks before it enters more', async () => {
   await writeDataFolder(file, other.entries);
   const response = await runImport(site, { file });
   expect(response).toMatchObject({ sales: { length: 1 }, asking: { length: 2 } });
-  const [, id] = /called off \(--without (\w+) .*--accept/s.exec(importLedger.formatResponse(response as never, site.shop.venueSettings!))!;
-  const runTyped = (words: string) => runImport(site, importLedger.parse([file, ...words.split(' ')]));
+  const [, id] = /called off \(--without (\w+) .*--accept/s.exec(importWords.formatResponse(response as never, site.shop.venueSettings!))!;
+  const runTyped = (words: string) => runImport(site, importWords.parse([file, ...words.split(' ')]));
   const read = () => [site.shop.venueSettings!.place === 'Hall', site.shop.events()[0]!.open];
   expect(await runTyped('--accept --without 000000')).toMatchObject({ said: { code: 'unknown_change' } });
   expect([await runTyped('--decline'), read()]).toMatchObject([{ ok: true }, [false, true]]);

@@ -3,9 +3,11 @@ import path from 'node:path';
 import type { FoundBackup } from '../../../../shared/api/backups';
 import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
-import { formatImportLine, formatQuestion, type ImportRequest, RESPONSE_SALES_MAX } from '../../../../shared/commands/handIn/import.format';
-import { findUnknownChange, formatUncertain } from '../../../../shared/commands/site/invite';
+import { type ImportRequest, RESPONSE_SALES_MAX } from '../../../../shared/commands/handIn/import.format';
+import { findUnknownChange } from '../../../../shared/commands/site/invite';
 import { messageFields, toEnglish, toMessageFields } from '../../../../shared/i18n/messages';
+import { formatImportLine, formatQuestion } from '../../../../shared/terminal/handIn/import';
+import { formatUncertain } from '../../../../shared/terminal/handIn/summary';
 import { LEDGER_FILE } from '../../../io/storage/ledgerFile';
 import { runTask } from '../../../lib/tasks';
 import {

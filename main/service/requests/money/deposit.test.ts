@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { parseLine } from '../../../../shared/api/commandLine';
-import { type DepositRequest, deposit } from '../../../../shared/commands/money/deposit';
+import type { DepositRequest } from '../../../../shared/commands/money/deposit';
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
+import { depositWords } from '../../../../shared/terminal/money/deposit';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { applyOne, bootstrapSite, buy, event, type PartialCommand } from '../../../core/tickets/fixtures';
 import { Reports, type ReportsDeps } from '../../../reports/reports';
@@ -34,7 +35,7 @@ async function type(line: string, isOnline = true): Promise<string[]> {
   if (!parsed.ok) return [parsed.message];
   const engine = { siteTime: EVENING + DAY_MS / 2, isOnline };
   const response = await handleDeposit(parsed.request as DepositRequest, workEvening(), engine, VENUE_SETTINGS.timeZone);
-  return (response.ok ? deposit.formatResponse(response as never, VENUE_SETTINGS) : response.message).split('\n');
+  return (response.ok ? depositWords.formatResponse(response as never, VENUE_SETTINGS) : response.message).split('\n');
 }
 
 it.each(['deposit yesterday', 'deposit 2027-02-06', 'deposit 2/6/2027 YESTERDAY'])(

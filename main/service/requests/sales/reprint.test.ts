@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { type ReplaceResponse, replace } from '../../../../shared/commands/sales/replace.format';
-import { type ReprintResponse, reprint } from '../../../../shared/commands/sales/reprint';
+import type { ReplaceResponse } from '../../../../shared/commands/sales/replace.format';
+import type { ReprintResponse } from '../../../../shared/commands/sales/reprint';
+import { replaceWords } from '../../../../shared/terminal/sales/replace';
+import { reprintWords } from '../../../../shared/terminal/sales/reprint';
 import { buy } from '../../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../../core/tickets/testing/office';
 import type { QueueDeps } from '../../../io/printing/deps';
@@ -33,13 +35,13 @@ it('queues each replaced ticket once, although one is queued already and the req
   const { reprinter, response, queuedNumbers, reprintFirst } = await replaceBoth();
   await reprintFirst();
   for (let attempt = 0; attempt < 2; attempt += 1)
-    expect(replace.formatResponse(await reprinter.printReplacements(response))).toContain('passed to the print queue');
+    expect(replaceWords.formatResponse(await reprinter.printReplacements(response))).toContain('passed to the print queue');
   expect(queuedNumbers).toEqual([11, 12]);
 });
 
 it('does not call the first print of a new code a copy', async () => {
   const { reprintFirst } = await replaceBoth();
-  expect(reprint.formatResponse((await reprintFirst()) as ReprintResponse)).toContain('to the printer, replacements');
+  expect(reprintWords.formatResponse((await reprintFirst()) as ReprintResponse)).toContain('to the printer, replacements');
 });
 
 it('refuses a repeat that asks for other tickets', async () => {

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { type InvitationView, invite, type StartedOver } from '../../../../shared/commands/site/invite';
+import type { InvitationView, StartedOver } from '../../../../shared/commands/site/invite';
+import { inviteWords } from '../../../../shared/terminal/site/invite';
 import { markLog } from '../../../core/formats/epochs';
 import { bootstrap, change, event, fakeKey, type PartialCommand, recovery } from '../../../core/tickets/fixtures';
 import { Keyring } from '../../../io/site/keyring';
@@ -180,7 +181,7 @@ it.each<[string, (site: TestLog) => unknown, boolean]>([
     const views: InvitationView[] = [{ state: 'used', kiosk: 5, name: 'Gate', startedOver: outcome as StartedOver }];
     if (asked !== undefined) views.push({ state: 'starting_over', kiosk: 3, name: null, asking: asked });
     for (const invitation of views)
-      expect(invite.formatResponse({ ok: true, op: 'invite', invitation }, site.shop.venueSettings!)).toContain(
+      expect(inviteWords.formatResponse({ ok: true, op: 'invite', invitation }, site.shop.venueSettings!)).toContain(
         'reserve 4-1 of kiosk 2: match 3-12',
       );
     expect(site.shop.events()[0]!.withheld?.map(({ numbers }) => numbers)).toEqual(what === 'accepted' ? [[[3, 10]]] : undefined);

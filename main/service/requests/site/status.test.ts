@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../../../shared/api/service';
-import { status } from '../../../../shared/commands/site/status';
 import type { FaultKind } from '../../../../shared/domain/site/faults';
 import { CATALOGUES } from '../../../../shared/i18n';
 import { localized } from '../../../../shared/i18n/messages';
 import { AWAY, createSite, type Differences } from '../../../../shared/readiness/fixtures';
 import { assessReadiness } from '../../../../shared/readiness/readiness';
+import { statusWords } from '../../../../shared/terminal/site/status';
 import type { HandlerDeps } from '../handler';
 import { handleStatus } from './status';
 
@@ -65,7 +65,7 @@ function ask(kiosks: readonly Differences[], fields: object = {}) {
   const response = handleStatus({ op: 'status', checks: true }, deps as unknown as HandlerDeps);
   return {
     // The first three lines say who the kiosk is.
-    status: status.formatResponse(response).split('\n').length === 3,
+    status: statusWords.formatResponse(response).split('\n').length === 3,
     doctor: response.checks!.every(({ state }) => state === 'good'),
     ready: assessReadiness(view, Date.now(), CATALOGUES.en).state === 'good',
   };
