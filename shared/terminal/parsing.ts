@@ -63,7 +63,7 @@ export function splitOptions(
   allowed: readonly string[],
   { flags = [], texts = {} }: OptionKinds = {},
 ): { positional: string[]; positionalText: string; options: Map<string, string> } {
-  // A text would swallow an option that has one dash, or a dash from a word processor.
+  // An option with one dash, or with a dash from a word processor, is refused, because a text would swallow it.
   const names = [...allowed, ...flags, ...Object.keys(texts)];
   const mistyped = words.find((word) => names.includes(/^(?:-|[–—]-?)([a-z-]+)/.exec(word.toLowerCase())?.[1] ?? '') && !isQuoted(word));
   if (mistyped !== undefined) throw new ParseError(`an option begins with two dashes; if ${quote(mistyped)} is none, put it in quotes`);

@@ -26,7 +26,8 @@ export interface VerifyResponse extends ScannedTicketRef {
 /** Checks a ticket without admitting anybody. It works without a network. */
 export const verify = {
   op: 'verify',
-  // Any clerk may check a ticket that is in their hand. A code of a guest list can be guessed, and tells when its holder came.
+  // Any clerk may check a ticket that is in their hand. Any other code needs the permission to admit, because a code of a guest list
+  // can be guessed, and tells when its holder came.
   permission: ({ ticket, code, otherLayout }: VerifyRequest) =>
     ticket !== undefined ? 'manual' : otherLayout === undefined && hasTicketForm(code ?? '') ? 'clerk' : 'admit',
   requestSchema,

@@ -20,7 +20,7 @@ export interface PaymentResult extends AppliedResult<'payment'> {
 /** Corrects how a sale was paid. This is allowed only while the sale's shift is open. */
 export const payment = {
   op: 'payment',
-  // Nothing in the drawer shows that an invoice is real.
+  // A change to an invoice needs a manager, because nothing in the drawer shows that an invoice is real.
   permission: (request: PaymentRequest) => (request.payment.kind === 'invoice' ? 'clerks' : 'void'),
   refusalPhrase: 'changed',
   getMinVersion: (command: PaymentCommand) => getPaymentVersion(command.payment),

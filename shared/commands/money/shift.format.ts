@@ -60,9 +60,9 @@ export const shift = {
   op: 'shift',
   permission: ({ action }: ShiftRequest, { id, shift: own }) => {
     if (action.kind !== 'open' && action.shift !== undefined && action.shift !== own?.shift) return 'clerks';
-    // These take cash from the drawer just as a refund does.
+    // A pay-out and a safe drop need the permission to refund, because they too take cash from the drawer.
     if (action.kind === 'out' || action.kind === 'drop') return 'void';
-    // Lowering the starting cash would hide a shortage, and raising a colleague's would blame one on them.
+    // Only a manager may lower the starting cash, which would hide a shortage, or raise a colleague's, which would blame one on them.
     return action.kind === 'float' && own !== null && (action.float < own.float || own.clerk !== id) ? 'clerks' : 'sell';
   },
   refusalPhrase: 'changed',

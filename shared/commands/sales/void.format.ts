@@ -62,7 +62,7 @@ export const voidSale = {
   permission: ({ manager, undo, sale, tickets }: VoidRequest, { hasPastTicket }) => {
     if (manager === true) return 'clerks';
     if (undo === true) return 'sell';
-    // Nobody would miss the unused tickets of a past game, so a clerk could turn them into cash.
+    // Tickets of a past game need a manager. Nobody would miss the unused ones, so a clerk could turn them into cash.
     return hasPastTicket(sale, tickets) ? 'clerks' : 'void';
   },
   refusalPhrase: 'undone',

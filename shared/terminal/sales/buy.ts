@@ -62,7 +62,7 @@ export const buyWords = {
       hold: parseOptional(options.get('hold'), parseHoldId),
       guest,
       pickUp: options.get('pick-up'),
-      // Only a response can have told the user such an id.
+      // An id that a kiosk or the client has generated marks a repeat, because only a response can have told it to the user.
       isRepeat: isGeneratedRequestId(options.get('id') ?? '') || undefined,
       ...parseRequestOptions(options),
     };

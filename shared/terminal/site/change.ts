@@ -50,7 +50,7 @@ export function formatStranded(kiosks: readonly KioskId[]): string {
 
 function describeUnknownChange(word: string | undefined, rest: readonly string[]): string {
   const suggestion = word === undefined ? null : suggestCommand(word, rest, ['retire']);
-  // Other commands are no kind of change.
+  // A suggestion is passed on only if it changes the members, because other commands are no kind of change.
   const advice = suggestion?.match(/^did you mean (change|add_kiosk|retire)/) ? `; ${suggestion}` : '';
   return `say which change: change ${CHANGE_KINDS.join('|')} <kiosk_id>${formatUnexpectedWord(word)}${advice}`;
 }
@@ -71,7 +71,7 @@ function parseAdditions(command: string, words: readonly string[]) {
 function describeOutcome({ change, kiosk, members, inForce, notLeading }: ChangeResponse): string {
   if (change === 'retire') return 'is retired';
   const isNew = inForce !== undefined;
-  // The response to a repeated request has the members of today.
+  // The members decide the wording before the kind of change does, because the response to a repeated request has those of today.
   if (!members.includes(kiosk)) return isNew ? 'is no longer a member' : 'is not a member';
   if (change === 'leader') return notLeading ? 'was handed the leadership, but does not lead now' : 'is the leader';
   if (change === 'address') return isNew ? 'has the new address' : 'already has this address';

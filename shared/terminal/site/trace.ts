@@ -29,7 +29,7 @@ export function formatTraceEvents(
   { kiosk, timeZone, events }: Pick<TraceResponse, 'kiosk' | 'timeZone' | 'events'>,
   after: number,
 ): string[] {
-  // A trace is compared with log files, so it has ISO 8601 times in every region.
+  // The times are in ISO 8601 in every region, because a trace is compared with log files.
   const times = events.map(({ at }) => new Date(toWallClock(at, timeZone) + (at % 1_000)).toISOString().split(/[TZ]/));
   return events.flatMap((event, index) => {
     const [date, time] = times[index]!;
