@@ -2,9 +2,8 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ShopState } from '../../main/core/tickets';
+import { listFacts, ShopState } from '../../main/core/tickets';
 import { applyOne, bootstrap } from '../../main/core/tickets/fixtures';
-import { listFacts } from '../../main/maintenance/handIn/facts';
 import { createTypedKiosk } from '../../main/service/requests/testing/typedKiosk';
 import { ticketPackage } from '../../shared/commands/events/package.format';
 import { merge } from '../../shared/commands/handIn/merge.format';

@@ -58,3 +58,7 @@ export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from 
 export { checkTheftReport, REVOCATION_MESSAGES } from './site/commands/roster';
 export { readUpdates } from './site/commands/update';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './site/signers';
+
+// What each subject does in a hand-in.
+
+export * from './handIn';

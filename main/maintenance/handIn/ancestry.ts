@@ -6,9 +6,9 @@ import type { MergeCommand } from '../../../shared/commands/handIn/merge.format'
 import type { CommandResult } from '../../../shared/commands/results.format';
 import { type Fact, identifyFact } from '../../../shared/domain/handIn/facts';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
-import { ShopState } from '../../core/tickets';
+import { type Common, type Facts, listFacts, ShopState } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
-import { type Facts, indexFacts, listFacts } from './facts';
+import { indexFacts } from './facts';
 import type { HandedInLog } from './handIn';
 import { OwnEntries } from './repeats';
 import { listEffective, shortenHash } from './trail';
@@ -32,7 +32,7 @@ function keepsFacts(command: Command, result: CommandResult & { ok: true }): boo
   return ['print', 'confirm', 'admit', 'lend', 'write-off', 'withhold', 'enrol', 'change'].includes(command.op);
 }
 
-export interface Ancestry {
+export interface Ancestry extends Omit<Common, 'facts'> {
   readonly commonSlot: Slot;
   /** The handed-in log, as its `merge` commands name it. */
   readonly source: Source;
@@ -43,10 +43,6 @@ export interface Ancestry {
   /** The request ids of the pay-ins and pay-outs since. */
   readonly movements: ReadonlySet<string>;
   readonly ownEntries: OwnEntries;
-  /** The shifts in which the site's own clerks have worked since. */
-  readonly usedShifts: ReadonlySet<number>;
-  /** The events whose capacity no manager has changed since, but a late sale has raised. */
-  readonly stretchedEvents: ReadonlySet<string>;
   /** If set, the site's facts are still those of the common slot, which saves replaying a season. */
   readonly isUnchanged: boolean;
 }
@@ -96,7 +92,7 @@ export async function findAncestry(log: HandedInLog, shop: ShopState, history: S
   return isWhole ? { commonSlot, source, completedSlot, entered, movements, ownEntries, usedShifts, stretchedEvents, isUnchanged } : null;
 }
 
-/** The question and the entering both need them. */
+/** Keeps the common facts of each log, because the question and the entering both need them. */
 const commonFacts = new WeakMap<HandedInLog, { readonly slot: Slot; readonly facts: Facts }>();
 
 /** Returns the facts after the common slot, by replaying the site's history. Returns null if that is incomplete. */

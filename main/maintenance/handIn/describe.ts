@@ -24,7 +24,7 @@ const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).repl
 const formatStamp = ({ kiosk, clerk, at }: Pick<ReserveSale, 'kiosk' | 'clerk' | 'at'>) => `kiosk ${kiosk}, ${clerk}, ${formatTime(at)}`;
 const nameSale = (sale: ReserveSale) => `sale ${formatId(sale.sale)} (${formatStamp(sale)})`;
 
-/** Returns the lines for these differences. It leaves out the facts, which `describeFacts` words in every language. */
+/** Returns the lines for these differences. It leaves out the facts, which `FactWords` lists in every language. */
 export function describeDifferences(shop: ShopReader, differences: readonly Difference[]): string[] {
   return differences.flatMap((difference) => describe(shop, difference));
 }

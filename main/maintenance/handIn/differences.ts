@@ -4,40 +4,8 @@ import type { Fact, Movement } from '../../../shared/domain/handIn/facts';
 import type { SaleHistory } from '../../../shared/domain/handIn/handIn';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findVisit, type Sale, type ShopReader } from '../../core/tickets';
+import { findVisit, type Sale, type ShopReader, type Verdict } from '../../core/tickets';
 import type { HandedInLog, HandedInReserve, Orphan, OtherScan } from './handIn';
-
-/** What becomes of a fact that the other log has, and the site has not. */
-export type Verdict =
-  | 'entered'
-  /** It is entered unless the manager leaves it out. */
-  | 'proposed'
-  /** Somebody has entered the like since. It is left out unless the manager takes it. */
-  | 'doubled'
-  /** Somebody has entered the like since, so it is left out. */
-  | 'repeated'
-  /** The manager has left it out. */
-  | 'declined'
-  /** The site has changed the same thing. */
-  | 'kept'
-  /** Its shift is closed or unknown here, or its sale has a refund. */
-  | 'final'
-  /** Its event stays closed, because the site has the same game under another id. */
-  | 'twin'
-  | 'no_list'
-  /** No common slot was found, so nobody knows which log has changed it. */
-  | 'unrelated'
-  | 'awaits_update'
-  | 'distrusted'
-  /** The state can't take it, as when a drawer lacks the cash for a pay-out. */
-  | 'refused'
-  /** It is from an entry that may never have been chosen. */
-  | 'uncertain';
-
-/** Reports whether the manager is asked about a fact. Once the answer is applied, these are the facts that are entered. */
-export function isTaken(verdict: Verdict): boolean {
-  return verdict === 'entered' || verdict === 'proposed' || verdict === 'doubled';
-}
 
 /** A dialog shows this many lines below each heading. */
 export const NOTES_MAX = 12;

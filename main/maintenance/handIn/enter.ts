@@ -7,10 +7,11 @@ import { supports } from '../../../shared/domain/site/features';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { formatOffSale, formatUncertain } from '../../../shared/terminal/handIn/summary';
 import { findKiosk } from '../../core/formats/ledger';
+import { isTaken } from '../../core/tickets';
+import { FactWords, identifyChange } from './changes';
 import { type Comparison, compareLogs, NO_DIFFERENCES } from './compare';
 import { describeDifferences, writeDifferences } from './describe';
-import { FactWords, identifyChange } from './describeFacts';
-import { type FactDifference, isTaken } from './differences';
+import type { FactDifference } from './differences';
 import { planDoubts } from './doubts';
 import type { HandIn } from './handIn';
 import { isOfSite } from './ledgers';
@@ -164,7 +165,7 @@ async function compare(handIn: HandIn, receiver: Receiver): Promise<Comparison &
   };
 }
 
-/** A thief can write anything into a stolen kiosk's data, such as a PIN of his own. */
+/** Reports whether the data come from no stolen kiosk. A thief can write anything into those, such as a PIN of his own. */
 function isTrusted({ kiosk, ledgers }: HandIn, { engine }: Receiver): boolean {
   const owners = kiosk === undefined ? ledgers.flatMap(({ records }) => records.flatMap((record) => findKiosk(record) ?? [])) : [kiosk];
   return !owners.some((owner) => engine.shop.roster.isStolen(owner));

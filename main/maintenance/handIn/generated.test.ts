@@ -2,13 +2,12 @@
 import { expect, it } from 'vitest';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
 import { byDepth } from '../../../shared/testing/depth';
-import { ShopState } from '../../core/tickets';
+import { HAND_IN_TABLE, ShopState } from '../../core/tickets';
 import { recovery } from '../../core/tickets/fixtures';
 import { unpackHeader } from '../../core/tickets/snapshotHeader';
 import { ALPHA } from '../../paxos';
 import { Random } from '../../simulator/random';
 import { summarizeHandIn } from '.';
-import { STATE_PARTS } from './stateParts';
 import { TestLog } from './testing/log';
 import { KIOSK_OPS, observe, openOffice, work } from './testing/office';
 
@@ -40,7 +39,7 @@ function expectSame(site: TestLog, lost: TestLog): void {
 /** Returns the parts of the state that a hand-in must leave alone. Every entry changes the first few. */
 function readOwnParts({ shop }: TestLog) {
   const { slot, time, hash, firstRows, reserves, ...header } = unpackHeader(shop.snapshot());
-  return Object.entries(header).filter(([part]) => STATE_PARTS[part as keyof typeof header] === 'never');
+  return Object.entries(header).filter(([part]) => HAND_IN_TABLE[part] === 'never');
 }
 
 it('the generated logs have every command that is not about the kiosks', () => {

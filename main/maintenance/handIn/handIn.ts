@@ -67,7 +67,6 @@ export type HandedInReserve = z.infer<typeof reserveSchema>;
 
 /** `scannedAt` has the times of all scans of the code, which show whether the other log knew those of this one. */
 const visitSchema = z.strictObject({ fact: visitFactSchema, scannedAt: listOf(timeSchema) });
-export type HandedInVisit = z.infer<typeof visitSchema>;
 
 /** An exit or an undone entry. A guest's has no number. */
 const otherScanSchema = admissionSchema.pick({ kiosk: true, clerk: true, at: true }).extend({
@@ -116,7 +115,7 @@ export const handedInLogSchema = z.strictObject({
     .optional(),
   /** Two logs may use one number for different shifts. These fields tell them apart. */
   shifts: listOf(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: timeSchema })),
-  /** The rest of the state; see `STATE_PARTS`. */
+  /** The rest of the state; see `HAND_IN_TABLE`. */
   facts: listOf(factSchema),
   visits: listOf(visitSchema),
   movements: listOf(z.strictObject({ slot: countSchema, fact: movementSchema })),

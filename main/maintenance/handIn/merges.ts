@@ -2,27 +2,15 @@
 
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { CommandBase } from '../../../shared/commands';
-import { FACTS_PER_MERGE_MAX, type MergeDetails } from '../../../shared/commands/handIn/merge.format';
+import { FACTS_PER_MERGE_MAX } from '../../../shared/commands/handIn/merge.format';
 import { groupBy } from '../../../shared/domain/groupBy';
-import type { Fact, FactOf, Movement } from '../../../shared/domain/handIn/facts';
-import { CHECKS_PER_SHIFT_MAX } from '../../../shared/domain/money/bankChecks';
+import type { Fact, Movement } from '../../../shared/domain/handIn/facts';
 import { supports } from '../../../shared/domain/site/features';
-import { findShiftNumber, type ShopReader } from '../../core/tickets';
+import { type AnyFact, findRules, findShiftNumber, type ShopReader, STEPS, type Step } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import type { Source } from './ancestry';
-import { listValidPrices, sum } from './differences';
 import type { HandedInLog } from './handIn';
 import type { EnteredCommand } from './stages';
-
-type Entry = Fact | Movement;
-
-/** The steps of a hand-in, in their order. Its sales are entered in the step `sales`. */
-const STEPS = [
-  ...['event', 'hold', 'package', 'list', 'code', 'visit', 'knownPayment'],
-  'sales',
-  ...['replacement', 'payment', 'payIn', 'float', 'payOut', 'closing', 'recount', 'capacity', 'opening', 'erased', 'manager', 'clerk'],
-] as const;
-type Step = (typeof STEPS)[number];
 
 interface Sender {
   readonly engine: { readonly shop: ShopReader };
@@ -33,26 +21,23 @@ interface Sender {
 
 export class Merges {
   /** What the log could not take. */
-  readonly skipped = new Set<Entry>();
-  private readonly steps = new Map<Step, Entry[]>();
+  readonly skipped = new Set<AnyFact>();
+  private readonly steps = new Map<Step, AnyFact[]>();
 
   constructor(
-    facts: readonly Entry[],
+    facts: readonly AnyFact[],
     private readonly from: Source | null,
     private readonly log: HandedInLog | null,
     private readonly sender: Sender,
   ) {
-    const managers = facts.flatMap((fact) => (fact.kind === 'permissions' && fact.value.includes('clerks') ? fact.clerk : []));
-    const enabled = facts.flatMap((fact) => (fact.kind === 'disabled' && fact.value === null ? fact.clerk : []));
-    const disabled = facts.flatMap((fact) => (fact.kind === 'disabled' && fact.value !== null ? fact.clerk : []));
-    // The site must keep a manager at every moment, so those who may become one are entered before those who may cease to be one.
-    const first = new Set([...managers, ...enabled].filter((clerk) => !disabled.includes(clerk)));
-    const add = (step: Step, fact: Entry) => (this.steps.get(step) ?? this.steps.set(step, []).get(step)!).push(fact);
+    const { shop } = sender.engine;
+    const related = Map.groupBy(facts, identifyThing);
+    const add = (step: Step, fact: AnyFact) => (this.steps.get(step) ?? this.steps.set(step, []).get(step)!).push(fact);
     for (const fact of facts) {
-      add('clerk' in fact && first.has(fact.clerk) ? 'manager' : this.findStep(fact), fact);
-      if (fact.kind === 'event') add('event', { kind: 'sales', event: fact.event, value: 'closed' });
-      // The sales may raise it, if they have numbers that a lower capacity has left out.
-      if (fact.kind === 'capacity' && this.findStep(fact) === 'event') add('capacity', fact);
+      const { step = STEPS[0], addEntry } = findRules(fact);
+      add(typeof step === 'string' ? step : step(fact, shop, related.get(identifyThing(fact))!), fact);
+      const added = addEntry?.(fact, shop);
+      if (added) add(...added);
     }
   }
 
@@ -70,36 +55,10 @@ export class Merges {
     return this.merge([]);
   }
 
-  private findStep(fact: Entry): Step {
-    const { inventory, sales } = this.sender.engine.shop;
-    switch (fact.kind) {
-      case 'capacity':
-        return fact.value < (inventory.get(fact.event)?.spec.capacity ?? 0) ? 'capacity' : 'event';
-      case 'sales':
-        return fact.value === 'closed' ? 'event' : 'opening';
-      // A refund is paid back in the way that the sale was paid.
-      case 'payment':
-        return sales.findReported(fact) === null ? 'payment' : 'knownPayment';
-      case 'movement':
-        return fact.value.direction === 'in' ? 'payIn' : 'payOut';
-      case 'cards':
-      case 'declined':
-        return 'list';
-      case 'guest':
-        return 'visit';
-      case 'permissions':
-      case 'pin':
-      case 'disabled':
-        return 'clerk';
-      default:
-        return STEPS.find((step) => step === fact.kind) ?? 'event';
-    }
-  }
-
   private async enter(steps: readonly Step[]): Promise<Refusal | undefined> {
     for (const step of steps) {
       const facts = (this.steps.get(step) ?? []).filter((fact) => this.isDue(fact));
-      for (const group of groupBy(facts, findSubject))
+      for (const group of groupBy(facts, identifyThing))
         for (let start = 0; start < group.length; start += FACTS_PER_MERGE_MAX) {
           const [first] = group;
           const part = group.slice(start, start + FACTS_PER_MERGE_MAX) as Fact[];
@@ -110,17 +69,17 @@ export class Merges {
     return undefined;
   }
 
-  private isDue(fact: Entry): boolean {
-    if (fact.kind === 'capacity') return this.sender.engine.shop.inventory.get(fact.event)?.spec.capacity !== fact.value;
-    // A Z report that lacks an entry could never be put right.
-    const isOfShift = (other: Entry) => 'openedAt' in other && 'openedAt' in fact && other.openedAt === fact.openedAt;
-    if (fact.kind === 'closing' && [...this.skipped].some(isOfShift)) this.skipped.add(fact);
+  private isDue(fact: AnyFact): boolean {
+    const { isDue, dependsOn } = findRules(fact);
+    if (isDue !== undefined) return isDue(fact, this.sender.engine.shop);
+    if (dependsOn !== undefined && [...this.skipped].some((other) => dependsOn(fact, other))) this.skipped.add(fact);
     return !this.skipped.has(fact);
   }
 
   private async merge(facts: Fact[]): Promise<Refusal | undefined> {
     const { engine, buildBaseFields, submit } = this.sender;
-    const details = supports(engine.shop, 'mergeDetails') && this.findDetails(facts);
+    const [first] = facts;
+    const details = first && supports(engine.shop, 'mergeDetails') && findRules(first).findDetails?.(first, engine.shop, this.log);
     const command = { op: 'merge', ...buildBaseFields(), from: this.from, facts, ...details } as const;
     const response = await submit(command);
     const result = engine.shop.findKnownResult(command);
@@ -129,34 +88,7 @@ export class Merges {
     return undefined;
   }
 
-  /** Takes facts about one subject. */
-  private findDetails([fact]: readonly Fact[]): MergeDetails {
-    const { shop } = this.sender.engine;
-    if (fact === undefined) return {};
-    if ('list' in fact) return { listName: shop.lists.get(fact.list)?.name };
-    if ('clerk' in fact) return shop.clerks.has(fact.clerk) ? {} : { isNew: true };
-    if (fact.kind === 'package') return shop.packages.has(fact.package) ? {} : { isNew: true };
-    if (!('openedAt' in fact)) return {};
-    const withdrawnChecks = fact.kind === 'closing' || fact.kind === 'recount' ? this.listWithdrawnChecks(fact) : [];
-    return { shift: findShiftNumber(shop, fact), ...(withdrawnChecks.length > 0 && { withdrawnChecks }) };
-  }
-
-  /** Lists the checks that belonged in a drawer when the other log closed it, and whose sales were cancelled or unpaid afterwards. */
-  private listWithdrawnChecks({ kiosk, openedAt }: FactOf<'closing' | 'recount'>) {
-    const { shifts = [], facts = [], sales = [] } = this.log ?? {};
-    const isOfShift = (other: { kiosk: number; openedAt: number }) => other.kiosk === kiosk && other.openedAt === openedAt;
-    const shift = shifts.find(isOfShift)?.shift;
-    const closing = facts.find((other): other is FactOf<'closing'> => other.kind === 'closing' && isOfShift(other));
-    if (closing === undefined) return [];
-    const checks = sales.flatMap(({ sale, history: { reversals } }) => {
-      if (sale.shift !== shift || sale.payment.kind !== 'check' || sale.at > closing.value.at) return [];
-      const isWithdrawn = reversals.some(({ status, unpaid, at }) => (status === 'cancelled' || unpaid) && at > closing.value.at);
-      return isWithdrawn ? { sale: sale.sale, cents: sum(listValidPrices({ sale })) } : [];
-    });
-    return checks.slice(0, CHECKS_PER_SHIFT_MAX);
-  }
-
-  /** It is sent like a report of offline work, whose result the log keeps for good, and which the shift's report lists. */
+  /** Enters a movement like a report of offline work, whose result the log keeps for good, and which the shift's report lists. */
   private async move(movement: Movement): Promise<Refusal | undefined> {
     const { engine, importedBy, buildBaseFields, submit } = this.sender;
     const { requestId: offline, kiosk, value } = movement;
@@ -167,7 +99,7 @@ export class Merges {
     const requestId = `hand-in:${sha256(`${offline} ${at}`).slice(0, 32)}`;
     const about = value.direction === 'drop' ? { kind: value.direction } : { kind: value.direction, reason: value.reason };
     const command = { op: 'shift', requestId, offline, importedBy, issued, ...stamp, action: { ...about, shift, cents } } as const;
-    // A refusal would be kept for good too.
+    // It is not sent if the drawer lacks the cash, because a refusal would be kept for good too.
     const response = engine.shop.shifts.hasCash(shift, about.kind === 'in' ? 0 : cents) ? await submit(command) : null;
     if (response?.ok === false && engine.shop.findKnownResult(command) === null) return response;
     if (!response?.ok) this.skipped.add(movement);
@@ -175,8 +107,8 @@ export class Merges {
   }
 }
 
-/** The facts about one subject go into one command, if they fit. So no event or clerk is ever half created. */
-function findSubject(fact: Entry): string {
+/** Names the thing that a fact is about. The facts about one thing go into one command if they fit, so that none is ever half created. */
+function identifyThing(fact: AnyFact): string {
   if (fact.kind === 'movement') return fact.requestId;
   if (fact.kind === 'package') return fact.package;
   if ('openedAt' in fact) return `${fact.kiosk} ${fact.openedAt}`;

@@ -17,10 +17,12 @@ import {
   countEntries,
   createRefundShiftFinder,
   type FindRefundShift,
+  findRules,
   findVisit,
   formatSaleId,
   identifySoldTicket,
   Ledger,
+  listFacts,
   listReserveNumbers,
   listUnreportedAdmissions,
   type Sale,
@@ -42,7 +44,7 @@ import { readOwner } from '../../io/storage/format';
 import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { canonicalJson } from '../../lib/hash';
 import { visitAll } from '../../lib/visitAll';
-import { indexFacts, listFacts, listVisits } from './facts';
+import { indexFacts, listVisits } from './facts';
 import {
   type HandedInLedger,
   type HandedInLog,
@@ -107,7 +109,7 @@ export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys
   return handIn;
 }
 
-/** Nothing has checked the entries that a snapshot covers. The trail ends at one that can't be read, and the rest is still handed in. */
+/** Reads the history up to the first entry that can't be read, since nothing has checked those that a snapshot covers. */
 async function readTrail({ history, shop }: StoredLog): Promise<Trail> {
   const trail = new Trail();
   try {
@@ -161,14 +163,12 @@ async function addUncertain(log: HandedInLog, state: ShopState, undecided: Unlog
   const changed: Fact[] = [];
   await visitAll([...listFacts(shop)], (fact) => {
     const old = before.get(identifyFact(fact));
-    // The movements say how a shift's sums have changed.
-    const isChanged = fact.kind === 'shift' ? old === undefined : canonicalJson(fact.value) !== canonicalJson(old?.value ?? null);
-    const isImplied = fact.kind === 'sales' && shop.inventory.get(fact.event)!.isCancelled;
-    if (isChanged && !isImplied && (fact.value === null || canonicalJson(after.get(identifyFact(fact))) === canonicalJson(fact)))
-      changed.push(fact);
+    const isChanged = canonicalJson(fact.value) !== canonicalJson(old?.value ?? null);
+    const isNamed = isChanged && (findRules(fact).isNamedIfUncertain?.(fact, old === undefined, shop) ?? true);
+    if (isNamed && (fact.value === null || canonicalJson(after.get(identifyFact(fact))) === canonicalJson(fact))) changed.push(fact);
   });
   for (const [key, fact] of before)
-    if (!after.has(key) && ['price', 'package', 'code'].includes(fact.kind)) changed.push({ ...fact, value: null } as Fact);
+    if (!after.has(key) && findRules(fact).namesUncertainRemoval) changed.push({ ...fact, value: null } as Fact);
   const uncertain = {
     sales: await keepPossible(sales, shape.sales),
     admissions: await keepPossible(listAdmissionsByNumber(shop, applied), shape.admissions),
@@ -191,14 +191,14 @@ function toOtherScan(command: Command): OtherScan[] {
   return toScans(command).map(({ number }) => ({ requestId, action, event, number: list === undefined ? number : null, kiosk, clerk, at }));
 }
 
-/** A scan, a refund or a payment edit fails in a state that lacks its sale, although it may have succeeded in the site's log. */
+/** Returns a scan, a refund or a payment edit whose sale the state lacks. It has failed here, but may have succeeded in the site's log. */
 function toOrphan(command: Command, { sales }: ShopState): Orphan[] {
   if (command.op !== 'admit' && command.op !== 'void' && command.op !== 'payment') return [];
   const { requestId, op, sale, kiosk, clerk, at } = command;
   return sale === undefined || sales.findAll(sale).length > 0 ? [] : [{ requestId, op, sale, kiosk, clerk, at }];
 }
 
-/** A log has what it was given, also beyond the bounds. That must not keep the rest from being handed in. */
+/** Returns the items that keep the bounds. A log may have others, which must not keep the rest from being handed in. */
 async function keepPossible<T>(items: readonly T[], { element }: { element: z.ZodType }, onImpossible?: (item: T) => void): Promise<T[]> {
   const possible: T[] = [];
   await visitAll(items, (item) => (element.safeParse(item).success ? possible.push(item) : onImpossible?.(item)));

@@ -76,6 +76,11 @@ export function findRepeated(
   return repeated;
 }
 
+/** Says why a fact that `findRepeated` has found is left out unless the manager takes it. */
+export function explainRepeat({ kind }: Fact | Movement): LocalizedMessage {
+  return localized(kind === 'hold' ? 'lost_hold_again' : 'lost_cash_again');
+}
+
 /**
  * Names the handed-in sales that the site has made again: with as many tickets for the same events, and the same name, check or payer. Both count,
  * because either may have tickets that a customer holds.

@@ -133,7 +133,8 @@ export type Movement = z.infer<typeof movementSchema>;
 export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 /** Returns the command version that the log needs to take a fact. */
-export function getFactVersion(fact: Fact): number {
+export function getFactVersion(fact: Fact | Movement): number {
+  if (fact.kind === 'movement') return fact.value.direction === 'drop' ? FEATURES.safeDrops : 1;
   if (fact.kind === 'code' && fact.alias !== undefined) return FEATURES.codeAliases;
   if ((fact.kind === 'visit' || fact.kind === 'guest') && fact.value?.byCount) return FEATURES.countedEntries;
   return Math.max(FEATURES.merges, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);
