@@ -12,7 +12,7 @@ import { History } from '../../io/history/history';
 import { isInstalled } from '../../io/site/remedies';
 import { type LoadedSiteFiles, SiteFiles } from '../../io/site/siteFiles';
 import type { Store } from '../../io/storage';
-import { OldLedgers } from '../../maintenance/handIn/oldLedgers';
+import { OldLedgers } from '../../maintenance/handIn/ledgers/oldLedgers';
 import { AutomaticBackups } from '../../maintenance/operator/automaticBackups';
 import { createJobRunner } from '../../maintenance/operator/jobRunner';
 import { Reports } from '../../reports/reports';

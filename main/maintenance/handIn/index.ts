@@ -1,13 +1,13 @@
 export { describeDifferences, writeList } from './describe';
 export { type Answer, enterHandIn, type HandInReport, type HandInStop, hasDataOfSite, summarizeHandIn } from './enter';
 export { type HandedInLedger, type HandIn, handedInLedgerSchema, handInSchema } from './handIn';
-export { isOfSite, type LedgerPlan, listImportedSales, planLedgers } from './ledgers';
-export { OldLedgers } from './oldLedgers';
+export { isOfSite, type LedgerPlan, listImportedSales, planLedgers } from './ledgers/ledgers';
+export { OldLedgers } from './ledgers/oldLedgers';
+export { describeMoneyWithoutShift } from './money/shifts';
 export { fromPages, parseHandIn, toPages } from './pages';
 export { findOwnLog, type Receiver } from './plan';
 export { NOTHING_UNLOGGED, readHandIn, readLedgerHandIn, toHandedInLedger, toHandIn, toLedgers, type Unlogged } from './read';
-export { describeMissingReserves, findMissingReserves, type MissingReserve, wouldFreeMissing } from './reserves';
-export { describeMoneyWithoutShift } from './shifts';
+export { describeMissingReserves, findMissingReserves, type MissingReserve, wouldFreeMissing } from './reserves/reserves';
 export { buildEntries } from './stages';
 export { countNews, type HandInSummary } from './summary';
 export { Trail } from './trail';

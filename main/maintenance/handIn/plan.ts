@@ -18,12 +18,12 @@ import {
   toSoldItems,
 } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
-import type { SiteHistory } from './ancestry';
 import { type Difference, listConflicts, listValidPrices, nameTickets, type SaleWithHistory, type UncertainSale } from './differences';
+import type { SiteHistory } from './facts/ancestry';
 import type { HandedInLedger, HandedInLog, HandedInSale, HandIn } from './handIn';
-import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
+import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers/ledgers';
+import { isOfKnownLog, type LateRefund, type LateShift, listLateRefunds, listLateShifts } from './money/shifts';
 import { toHandedInSale } from './read';
-import { isOfKnownLog, type LateRefund, type LateShift, listLateRefunds, listLateShifts } from './shifts';
 
 /** The site that a hand-in is compared with. */
 interface Site {

@@ -44,7 +44,7 @@ import { readOwner } from '../../io/storage/format';
 import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { canonicalJson } from '../../lib/hash';
 import { visitAll } from '../../lib/visitAll';
-import { indexFacts, listVisits } from './facts';
+import { indexFacts, listVisits } from './facts/facts';
 import {
   type HandedInLedger,
   type HandedInLog,
@@ -56,7 +56,7 @@ import {
   type Orphan,
   type OtherScan,
 } from './handIn';
-import { isUnreported } from './ledgers';
+import { isUnreported } from './ledgers/ledgers';
 import { listEffective, shortenHash, Trail } from './trail';
 
 /** What a data folder or a backup has beside its chosen entries. */

@@ -11,8 +11,8 @@ import { MAX_SALES_PER_SETTLE } from '../../../shared/domain/reserves/reserves';
 import type { OfflineCommand } from '../../core/formats/ledger';
 import type { Value } from '../../core/formats/values';
 import type { ShopReader } from '../../core/tickets';
-import { type LedgerPlan, listUnreported, type PlannedCommand } from './ledgers';
-import { findOwnShift } from './shifts';
+import { type LedgerPlan, listUnreported, type PlannedCommand } from './ledgers/ledgers';
+import { findOwnShift } from './money/shifts';
 
 export type EnteredCommand = OfflineCommand | ImportCommand | MergeCommand | StolenCommand | WithholdCommand;
 

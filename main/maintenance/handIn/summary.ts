@@ -5,7 +5,7 @@ import { advanceKey, listKiosksIn, mergeKeys } from '../../../shared/domain/site
 import type { ShopReader } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
 import { listValidPrices, sum } from './differences';
-import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers';
+import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers/ledgers';
 import type { Plan } from './plan';
 
 /** What a hand-in has that the site's log lacks. */

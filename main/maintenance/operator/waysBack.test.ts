@@ -20,7 +20,7 @@ import { locateKiosk } from '../../io/site/load';
 import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { Random } from '../../simulator/random';
 import { OldLedgers } from '../handIn';
-import * as ledgers from '../handIn/ledgers';
+import * as ledgers from '../handIn/ledgers/ledgers';
 import { type TestLog, UID } from '../handIn/testing/log';
 import { writeBackup } from './backup';
 import { decryptFile } from './encryptedFile';

@@ -1,14 +1,14 @@
 /** Late work goes into the shift in which it was done, or into none. */
-import type { KioskId } from '../../../shared/ballot';
-import { type RequestId, splitId } from '../../../shared/domain/ids';
-import { addTakings, NO_TAKINGS, type Takings, TENDERS } from '../../../shared/domain/money/takings';
-import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
-import { formatMoney } from '../../../shared/i18n/formatters';
-import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import type { LedgerRecord } from '../../core/formats/ledger';
-import { findOpenedShift, type ShopReader, toRefund, toTransaction } from '../../core/tickets';
-import { sum } from './differences';
-import type { HandedInSale } from './handIn';
+import type { KioskId } from '../../../../shared/ballot';
+import { type RequestId, splitId } from '../../../../shared/domain/ids';
+import { addTakings, NO_TAKINGS, type Takings, TENDERS } from '../../../../shared/domain/money/takings';
+import type { ReserveSale } from '../../../../shared/domain/reserves/reserves';
+import { formatMoney } from '../../../../shared/i18n/formatters';
+import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
+import type { LedgerRecord } from '../../../core/formats/ledger';
+import { findOpenedShift, type ShopReader, toRefund, toTransaction } from '../../../core/tickets';
+import { sum } from '../differences';
+import type { HandedInSale } from '../handIn';
 
 /** A shift that a kiosk has opened offline, or else all its shifts that had a number, with the sales that come late. */
 export interface LateShift {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { bootstrap, event, recovery } from '../../core/tickets/fixtures';
-import { summarizeHandIn } from '.';
-import { TestLog } from './testing/log';
+import { bootstrap, event, recovery } from '../../../core/tickets/fixtures';
+import { summarizeHandIn } from '..';
+import { TestLog } from '../testing/log';
 
 const [OLD, NEW] = ['a'.repeat(16), 'b'.repeat(16)];
 const [CODE, ALIAS] = ['p'.repeat(12), 's'.repeat(12)];

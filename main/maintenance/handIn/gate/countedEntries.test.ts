@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { byDepth } from '../../../shared/testing/depth';
-import { bootstrap, event, recovery } from '../../core/tickets/fixtures';
-import { Random } from '../../simulator/random';
-import { TestLog } from './testing/log';
+import { byDepth } from '../../../../shared/testing/depth';
+import { bootstrap, event, recovery } from '../../../core/tickets/fixtures';
+import { Random } from '../../../simulator/random';
+import { TestLog } from '../testing/log';
 
 /** Both logs have a sale of six tickets. */
 function fork(version: number, reentry: boolean, isCountShared: boolean) {

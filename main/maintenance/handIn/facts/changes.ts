@@ -1,12 +1,12 @@
 /** Arranges the facts that differ into the lists that a manager reads. Their rows word them, as messages for any language. */
-import type { HandInChange } from '../../../shared/commands/site/invite';
-import { groupBy } from '../../../shared/domain/groupBy';
-import { identifyFact } from '../../../shared/domain/handIn/facts';
-import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
-import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { type AnyFact, type Facts, findRules, findValue, isTaken, type ShopReader, type Verdict, type Words } from '../../core/tickets';
-import { sha256 } from '../../lib/hash';
-import { type FactDifference, limitNotes, NOTES_MAX } from './differences';
+import type { HandInChange } from '../../../../shared/commands/site/invite';
+import { groupBy } from '../../../../shared/domain/groupBy';
+import { identifyFact } from '../../../../shared/domain/handIn/facts';
+import { formatClockTime, formatMoney } from '../../../../shared/i18n/formatters';
+import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
+import { type AnyFact, type Facts, findRules, findValue, isTaken, type ShopReader, type Verdict, type Words } from '../../../core/tickets';
+import { sha256 } from '../../../lib/hash';
+import { type FactDifference, limitNotes, NOTES_MAX } from '../differences';
 import { explainRepeat } from './repeats';
 
 /** What a manager is told above the facts that are not entered. */

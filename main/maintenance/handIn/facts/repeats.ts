@@ -2,18 +2,18 @@
  * Finds what somebody has entered again by hand since the loss. Most facts have the same key in both logs, and so count once. Cash
  * movements, holds and sales get a new id each time, so they are recognised by their terms.
  */
-import type { Command } from '../../../shared/commands';
-import type { CommandResult } from '../../../shared/commands/results.format';
-import type { Fact, Movement } from '../../../shared/domain/handIn/facts';
-import { toLooseNameKey } from '../../../shared/domain/names';
-import type { TicketNumbers } from '../../../shared/domain/reserves/reserves';
-import { toFirstLastKey } from '../../../shared/domain/sales/passNames';
-import type { SaleExtras } from '../../../shared/domain/sales/saleExtras';
-import { findSaleName } from '../../../shared/domain/sales/sales';
-import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findShiftNumber, type ShopReader, toSoldItems } from '../../core/tickets';
-import { type FactDifference, limitNotes } from './differences';
-import type { HandedInLog } from './handIn';
+import type { Command } from '../../../../shared/commands';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import type { Fact, Movement } from '../../../../shared/domain/handIn/facts';
+import { toLooseNameKey } from '../../../../shared/domain/names';
+import type { TicketNumbers } from '../../../../shared/domain/reserves/reserves';
+import { toFirstLastKey } from '../../../../shared/domain/sales/passNames';
+import type { SaleExtras } from '../../../../shared/domain/sales/saleExtras';
+import { findSaleName } from '../../../../shared/domain/sales/sales';
+import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
+import { findShiftNumber, type ShopReader, toSoldItems } from '../../../core/tickets';
+import { type FactDifference, limitNotes } from '../differences';
+import type { HandedInLog } from '../handIn';
 
 /** Two entries with the same `key` may be one. Among several, those with the same `detail` belong together. */
 interface Terms {

@@ -3,8 +3,8 @@
  * changed is entered. What both have changed stays, and is shown. The subjects' tables have the exceptions.
  */
 
-import { type Fact, factSchema, getFactVersion, identifyFact } from '../../../shared/domain/handIn/facts';
-import type { LocalizedMessage } from '../../../shared/i18n/messages';
+import { type Fact, factSchema, getFactVersion, identifyFact } from '../../../../shared/domain/handIn/facts';
+import type { LocalizedMessage } from '../../../../shared/i18n/messages';
 import {
   type AnyFact,
   type Comparing,
@@ -15,12 +15,12 @@ import {
   listFacts,
   type ShopReader,
   type Verdict,
-} from '../../core/tickets';
-import { visitAll } from '../../lib/visitAll';
+} from '../../../core/tickets';
+import { visitAll } from '../../../lib/visitAll';
+import type { FactDifference } from '../differences';
+import type { HandedInLog } from '../handIn';
 import { type Ancestry, findAncestry, readCommonFacts, type SiteHistory, type Source } from './ancestry';
-import type { FactDifference } from './differences';
 import { indexFacts } from './facts';
-import type { HandedInLog } from './handIn';
 import { describeRepeatedSales, findRepeated } from './repeats';
 
 export interface Comparison {

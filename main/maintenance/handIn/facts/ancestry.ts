@@ -1,17 +1,17 @@
 /** Finds the last slot that a handed-in log has in common with the site's, and what the site has done since. */
 
-import type { Slot } from '../../../shared/ballot';
-import type { Command } from '../../../shared/commands';
-import type { MergeCommand } from '../../../shared/commands/handIn/merge.format';
-import type { CommandResult } from '../../../shared/commands/results.format';
-import { type Fact, identifyFact } from '../../../shared/domain/handIn/facts';
-import type { AppliedEntry } from '../../core/formats/appliedEntry';
-import { type Common, type Facts, listFacts, ShopState } from '../../core/tickets';
-import { visitAll } from '../../lib/visitAll';
+import type { Slot } from '../../../../shared/ballot';
+import type { Command } from '../../../../shared/commands';
+import type { MergeCommand } from '../../../../shared/commands/handIn/merge.format';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import { type Fact, identifyFact } from '../../../../shared/domain/handIn/facts';
+import type { AppliedEntry } from '../../../core/formats/appliedEntry';
+import { type Common, type Facts, listFacts, ShopState } from '../../../core/tickets';
+import { visitAll } from '../../../lib/visitAll';
+import type { HandedInLog } from '../handIn';
+import { listEffective, shortenHash } from '../trail';
 import { indexFacts } from './facts';
-import type { HandedInLog } from './handIn';
 import { OwnEntries } from './repeats';
-import { listEffective, shortenHash } from './trail';
 
 const SLOTS_PER_READ = 500;
 

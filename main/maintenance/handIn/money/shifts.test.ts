@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import type { SaleView } from '../../../shared/api/service';
-import { toEnglish } from '../../../shared/i18n/messages';
-import type { LedgerRecord } from '../../core/formats/ledger';
-import { createRefundShiftFinder, listPaidRefunds } from '../../core/tickets';
-import { recovery } from '../../core/tickets/fixtures';
-import { OfflineEvening } from '../operator/testing/offlineEvening';
-import { planLedgers } from './ledgers';
+import type { SaleView } from '../../../../shared/api/service';
+import { toEnglish } from '../../../../shared/i18n/messages';
+import type { LedgerRecord } from '../../../core/formats/ledger';
+import { createRefundShiftFinder, listPaidRefunds } from '../../../core/tickets';
+import { recovery } from '../../../core/tickets/fixtures';
+import { OfflineEvening } from '../../operator/testing/offlineEvening';
+import { planLedgers } from '../ledgers/ledgers';
+import { buildEntries } from '../stages';
+import { TestLog, UID } from '../testing/log';
 import { describeMoneyWithoutShift } from './shifts';
-import { buildEntries } from './stages';
-import { TestLog, UID } from './testing/log';
 
 it('a hand-in is booked to the shifts that both logs have, and not to one that only has the same number', async () => {
   const open = (log: TestLog, kiosk: number) => log.execute({ op: 'shift', kiosk, action: { kind: 'open', float: 5_000 } });

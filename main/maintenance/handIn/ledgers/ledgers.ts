@@ -1,14 +1,14 @@
 /** What a ledger brings back into a log. A hand-in, a backup, a restore and a kiosk that has set its data aside all ask `planLedgers`. */
-import type { KioskId } from '../../../shared/ballot';
-import type { SaleHistory } from '../../../shared/domain/handIn/handIn';
-import type { RequestId } from '../../../shared/domain/ids';
-import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
-import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../core/formats/ledger';
-import { deriveReserveId, Ledger, listFollowUps, type ShopReader, withoutFirstPrints } from '../../core/tickets';
-import type { Difference } from './differences';
-import type { HandedInLedger, HandIn } from './handIn';
-import { findOwnShift, isOfKnownLog, type LateShift, listLateShifts } from './shifts';
+import type { KioskId } from '../../../../shared/ballot';
+import type { SaleHistory } from '../../../../shared/domain/handIn/handIn';
+import type { RequestId } from '../../../../shared/domain/ids';
+import type { ReserveSale } from '../../../../shared/domain/reserves/reserves';
+import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
+import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../../core/formats/ledger';
+import { deriveReserveId, Ledger, listFollowUps, type ShopReader, withoutFirstPrints } from '../../../core/tickets';
+import type { Difference } from '../differences';
+import type { HandedInLedger, HandIn } from '../handIn';
+import { findOwnShift, isOfKnownLog, type LateShift, listLateShifts } from '../money/shifts';
 
 export interface PlannedImport {
   readonly op: 'import';

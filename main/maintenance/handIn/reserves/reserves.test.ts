@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { toEnglish } from '../../../shared/i18n/messages';
-import { formatTicketRanges } from '../../../shared/i18n/ticketText';
-import { bootstrap, event, fakeKey, recovery } from '../../core/tickets/fixtures';
-import { TestBoxOffice } from '../../core/tickets/testing/office';
-import { member } from '../../paxos/fixtures';
+import { toEnglish } from '../../../../shared/i18n/messages';
+import { formatTicketRanges } from '../../../../shared/i18n/ticketText';
+import { bootstrap, event, fakeKey, recovery } from '../../../core/tickets/fixtures';
+import { TestBoxOffice } from '../../../core/tickets/testing/office';
+import { member } from '../../../paxos/fixtures';
 import {
   findMissingReserves,
   findUncertain,
@@ -14,9 +14,9 @@ import {
   parseHandIn,
   summarizeHandIn,
   toHandIn,
-} from '.';
-import { TestLog, UID } from './testing/log';
-import { lend, settle } from './testing/reserves';
+} from '..';
+import { TestLog, UID } from '../testing/log';
+import { lend, settle } from '../testing/reserves';
 
 const MEMBERS = [1, 2, 3].map((kiosk) => member(kiosk));
 

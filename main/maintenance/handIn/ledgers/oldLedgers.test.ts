@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { beforeEach, expect, it } from 'vitest';
-import type { Command } from '../../../shared/commands';
-import { DATA_FORMAT } from '../../../shared/constants';
-import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
-import { tempPath } from '../../../shared/testing/folder';
-import { event } from '../../core/tickets/fixtures';
-import { TestBoxOffice } from '../../core/tickets/testing/office';
-import { encodeLines } from '../../io/storage/line';
+import type { Command } from '../../../../shared/commands';
+import { DATA_FORMAT } from '../../../../shared/constants';
+import type { ReserveSale } from '../../../../shared/domain/reserves/reserves';
+import { tempPath } from '../../../../shared/testing/folder';
+import { event } from '../../../core/tickets/fixtures';
+import { TestBoxOffice } from '../../../core/tickets/testing/office';
+import { encodeLines } from '../../../io/storage/line';
 import { OldLedgers } from './oldLedgers';
 
 let office: TestBoxOffice;

@@ -1,16 +1,16 @@
 /** Enters the facts that a comparison has found. Each command stands by itself, so a hand-in that was broken off can be repeated. */
 
-import type { Refusal, Response } from '../../../shared/api/responses';
-import type { CommandBase } from '../../../shared/commands';
-import { FACTS_PER_MERGE_MAX } from '../../../shared/commands/handIn/merge.format';
-import { groupBy } from '../../../shared/domain/groupBy';
-import type { Fact, Movement } from '../../../shared/domain/handIn/facts';
-import { supports } from '../../../shared/domain/site/features';
-import { type AnyFact, findRules, findShiftNumber, type ShopReader, STEPS, type Step } from '../../core/tickets';
-import { sha256 } from '../../lib/hash';
+import type { Refusal, Response } from '../../../../shared/api/responses';
+import type { CommandBase } from '../../../../shared/commands';
+import { FACTS_PER_MERGE_MAX } from '../../../../shared/commands/handIn/merge.format';
+import { groupBy } from '../../../../shared/domain/groupBy';
+import type { Fact, Movement } from '../../../../shared/domain/handIn/facts';
+import { supports } from '../../../../shared/domain/site/features';
+import { type AnyFact, findRules, findShiftNumber, type ShopReader, STEPS, type Step } from '../../../core/tickets';
+import { sha256 } from '../../../lib/hash';
+import type { HandedInLog } from '../handIn';
+import type { EnteredCommand } from '../stages';
 import type { Source } from './ancestry';
-import type { HandedInLog } from './handIn';
-import type { EnteredCommand } from './stages';
 
 interface Sender {
   readonly engine: { readonly shop: ShopReader };

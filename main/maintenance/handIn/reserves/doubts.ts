@@ -1,14 +1,14 @@
 /** Takes the numbers off sale that a handed-in log may have sold, and whose sales are not entered. */
-import type { WithholdAction } from '../../../shared/commands/reserves/withhold.format';
-import { groupBy } from '../../../shared/domain/groupBy';
-import { splitId } from '../../../shared/domain/ids';
-import type { TicketNumbers } from '../../../shared/domain/reserves/reserves';
-import type { Doubt } from '../../../shared/domain/reserves/withheld';
-import { planWithholding, type ShopReader } from '../../core/tickets';
-import { expandRange } from '../../core/tickets/collections/ranges';
-import { canonicalJson } from '../../lib/hash';
-import type { HandedInLog } from './handIn';
-import type { Plan } from './plan';
+import type { WithholdAction } from '../../../../shared/commands/reserves/withhold.format';
+import { groupBy } from '../../../../shared/domain/groupBy';
+import { splitId } from '../../../../shared/domain/ids';
+import type { TicketNumbers } from '../../../../shared/domain/reserves/reserves';
+import type { Doubt } from '../../../../shared/domain/reserves/withheld';
+import { planWithholding, type ShopReader } from '../../../core/tickets';
+import { expandRange } from '../../../core/tickets/collections/ranges';
+import { canonicalJson } from '../../../lib/hash';
+import type { HandedInLog } from '../handIn';
+import type { Plan } from '../plan';
 import { findMissingReserves } from './reserves';
 
 /**

@@ -1,8 +1,8 @@
 /** Collects the facts that the subjects' tables read, and lets the kiosk's other work run in between. */
 
-import { type Fact, identifyFact } from '../../../shared/domain/handIn/facts';
-import { type Facts, readVisits, type ShopReader, type Visit } from '../../core/tickets';
-import { visitAll } from '../../lib/visitAll';
+import { type Fact, identifyFact } from '../../../../shared/domain/handIn/facts';
+import { type Facts, readVisits, type ShopReader, type Visit } from '../../../core/tickets';
+import { visitAll } from '../../../lib/visitAll';
 
 export async function indexFacts(facts: Iterable<Fact>): Promise<Facts> {
   const index: Facts = new Map();

@@ -1,20 +1,20 @@
-import type { Response } from '../../../shared/api/responses';
-import type { CommandBase } from '../../../shared/commands';
-import { SYSTEM_CLERK } from '../../../shared/constants';
-import type { LocalReserveView, ReserveSale } from '../../../shared/domain/reserves/reserves';
-import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
-import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
-import { AUTO_ID_PREFIX } from '../../core/engine';
-import { deriveReserveId, findSignerStanding } from '../../core/tickets';
-import { isNewerData } from '../../io/storage/errors';
-import { listSetAsideLedgers } from '../../io/storage/ledgerFile';
-import { describeDifferences } from './describe';
-import type { HandedInLedger } from './handIn';
+import type { Response } from '../../../../shared/api/responses';
+import type { CommandBase } from '../../../../shared/commands';
+import { SYSTEM_CLERK } from '../../../../shared/constants';
+import type { LocalReserveView, ReserveSale } from '../../../../shared/domain/reserves/reserves';
+import { type LocalizedMessage, localized, toEnglish } from '../../../../shared/i18n/messages';
+import { describeReconciliationNote } from '../../../../shared/i18n/reserveText';
+import { AUTO_ID_PREFIX } from '../../../core/engine';
+import { deriveReserveId, findSignerStanding } from '../../../core/tickets';
+import { isNewerData } from '../../../io/storage/errors';
+import { listSetAsideLedgers } from '../../../io/storage/ledgerFile';
+import { describeDifferences } from '../describe';
+import type { HandedInLedger } from '../handIn';
+import { describeMoneyWithoutShift } from '../money/shifts';
+import type { Receiver } from '../plan';
+import { readHandedInLedger } from '../read';
+import { type EnteredCommand, submitStages } from '../stages';
 import { awaitsEvent, type LedgerPlan, listImportedSales, listLostEvents, planLedgers } from './ledgers';
-import type { Receiver } from './plan';
-import { readHandedInLedger } from './read';
-import { describeMoneyWithoutShift } from './shifts';
-import { type EnteredCommand, submitStages } from './stages';
 
 interface Deps extends Omit<Receiver, 'history'> {
   readonly engine: Receiver['engine'] & { readonly isOnline: boolean };

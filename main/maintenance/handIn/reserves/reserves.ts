@@ -1,9 +1,9 @@
 /** Finds the reserves that a handed-in log has, and this log lacks. Their kiosks may have sold tickets that no disk at hand knows of. */
 
-import type { KioskId } from '../../../shared/ballot';
-import { groupBy } from '../../../shared/domain/groupBy';
-import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { formatTicketRanges } from '../../../shared/i18n/ticketText';
+import type { KioskId } from '../../../../shared/ballot';
+import { groupBy } from '../../../../shared/domain/groupBy';
+import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
+import { formatTicketRanges } from '../../../../shared/i18n/ticketText';
 import {
   deriveReserveId,
   formatSaleId,
@@ -12,10 +12,10 @@ import {
   type ShopReader,
   toSoldItems,
   toTicketSaleId,
-} from '../../core/tickets';
-import { visitAll } from '../../lib/visitAll';
-import { isOnSale, nameTickets } from './differences';
-import type { HandedInLog, HandedInReserve } from './handIn';
+} from '../../../core/tickets';
+import { visitAll } from '../../../lib/visitAll';
+import { isOnSale, nameTickets } from '../differences';
+import type { HandedInLog, HandedInReserve } from '../handIn';
 
 /** It bounds the work for a forged log. A site has far fewer pairs of a reserve and an event. */
 const RESERVES_MAX = 5_000;

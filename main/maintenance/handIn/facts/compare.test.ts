@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { CATALOGUES } from '../../../shared/i18n';
-import { type LocalizedMessage, toEnglish } from '../../../shared/i18n/messages';
-import { checkSigner } from '../../core/tickets';
-import { bootstrap, event, PIN, recovery } from '../../core/tickets/fixtures';
-import { countNews, type HandIn, type HandInReport, summarizeHandIn, toHandIn } from '.';
-import { NOTES_MAX } from './differences';
-import { NOTHING_UNLOGGED } from './read';
-import { TestLog, UID } from './testing/log';
-import { importCodes, LIST, openOffice } from './testing/office';
+import { CATALOGUES } from '../../../../shared/i18n';
+import { type LocalizedMessage, toEnglish } from '../../../../shared/i18n/messages';
+import { checkSigner } from '../../../core/tickets';
+import { bootstrap, event, PIN, recovery } from '../../../core/tickets/fixtures';
+import { countNews, type HandIn, type HandInReport, summarizeHandIn, toHandIn } from '..';
+import { NOTES_MAX } from '../differences';
+import { NOTHING_UNLOGGED } from '../read';
+import { TestLog, UID } from '../testing/log';
+import { importCodes, LIST, openOffice } from '../testing/office';
 
 const close = (log: TestLog) => log.execute({ op: 'shift', action: { kind: 'close', shift: 1, counted: 7_000 } });
 const setFloat = (log: TestLog, float: number) => log.execute({ op: 'shift', action: { kind: 'float', shift: 1, float } });
