@@ -1,5 +1,5 @@
+export { type Choices, findChoices } from './choices';
 export { checkResetCode } from './clerks/commands/clerk';
-export { type Choices, findChoices } from './events/choices';
 export type { Pool } from './events/pool';
 export { digestCode } from './gate/codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './gate/commands/admit';

@@ -3,10 +3,10 @@
  * make the same choices, or the log refuses it as `id_reused`. Of a decided command, the state keeps only the result and the fingerprint,
  * and a refusal does not name the choices. So they are read from the fingerprint here, in the folder that writes it.
  */
-import type { Command } from '../../../../shared/commands';
-import type { ShiftAction } from '../../../../shared/commands/money/shift.format';
-import type { StoredResult } from '../resultTable';
-import { commandFingerprint } from '../shopState';
+import type { Command } from '../../../shared/commands';
+import type { ShiftAction } from '../../../shared/commands/money/shift.format';
+import type { StoredResult } from './resultTable';
+import { commandFingerprint } from './shopState';
 
 export type Choices =
   /** `owner` is the ticket's sale or guest list. The `number` of a group is 0. */

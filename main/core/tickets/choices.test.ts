@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { commandSchema } from '../../../../shared/commands';
-import { sha256 } from '../../../lib/hash';
-import { applyOne, bootstrapSite, event } from '../fixtures';
+import { commandSchema } from '../../../shared/commands';
+import { sha256 } from '../../lib/hash';
 import { findChoices } from './choices';
+import { applyOne, bootstrapSite, event } from './fixtures';
 
 const BASE = { requestId: 'first', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
 const LIST = { op: 'list', list: '0123456789abcdef', name: 'Band' };
