@@ -6,6 +6,7 @@ import { applyOne, bootstrapSite, event } from './fixtures';
 
 const BASE = { requestId: 'first', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
 const LIST = { op: 'list', list: '0123456789abcdef', name: 'Band' };
+const ITEMS = [{ event: 'match', category: 'adult', n: 20 }];
 const CLOSE = { kind: 'close', shift: 4, counted: 50 };
 
 it.each([
@@ -28,6 +29,10 @@ it.each([
   [
     { op: 'hold', action: { kind: 'make', event: 'match', n: 20, for: 'Band', until: '2030-01-01T18:00:00Z' } },
     { op: 'hold', event: 'match' },
+  ],
+  [
+    { op: 'buy', items: ITEMS },
+    { op: 'buy', items: ITEMS },
   ],
   [{ op: 'hold', action: { kind: 'release', hold: '2.1' } }, null],
   [{ op: 'void', sale: '2.1' }, null],

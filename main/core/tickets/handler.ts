@@ -86,3 +86,9 @@ export interface CommandHandler<C> {
    */
   apply(state: State, command: C, slot: Slot, index: number): CommandResult;
 }
+
+/** The handler of a command in which a kiosk fills in what the request has left open; see `choices.ts`. */
+export interface ChoosingHandler<C extends { readonly op: string }, Choices> extends CommandHandler<C> {
+  /** Reads the choices from the fields that `fingerprint` has returned. Those never change; see "Versions" in docs/protocol.md. */
+  readChoices(fields: readonly unknown[]): (Choices & { readonly op: C['op'] }) | null;
+}

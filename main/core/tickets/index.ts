@@ -15,6 +15,7 @@ export {
   type RecordedScan,
   type TicketId,
 } from './gate/scans';
+export { commandFingerprint } from './handlers';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { findOpenedShift, Ledger, listFollowUps, listSubjects, withoutFirstPrints } from './ledger';
 export { listChecks, listInvoices, toReferencedSale } from './money/bankChecks';
@@ -54,7 +55,7 @@ export {
   toTicketSaleId,
 } from './sales/sales';
 export type { ShopReader } from './shopReader';
-export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
+export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
 export { checkTheftReport, REVOCATION_MESSAGES } from './site/commands/roster';
 export { readUpdates } from './site/commands/update';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './site/signers';

@@ -21,6 +21,7 @@ import { checkOfflineScan, findIdCheckCategory, identifySoldTicket, type OwnScan
 import { checkOfflineGroup } from './gate/commands/admitGroup';
 import { findMove, listMembers, toRemoval } from './gate/countedEntries';
 import { findLastEntry, hasEntry, identifyTicket, NO_KNOWN_SLOT, type RecordedScan, toAdmission } from './gate/scans';
+import { commandFingerprint } from './handlers';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
 import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves/reserves';
 import { resolveBuyPayment, resolveOrder } from './sales/commands/buy';
@@ -36,7 +37,7 @@ import {
   toSaleView,
   toSoldItems,
 } from './sales/sales';
-import { commandFingerprint, type ShopState } from './shopState';
+import type { ShopState } from './shopState';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type ScanVerdict = ReturnType<typeof checkOfflineScan>;

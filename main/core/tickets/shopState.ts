@@ -36,23 +36,16 @@ import {
   type Recovery,
   type Value,
 } from '../formats/values';
-import { clerk, resetCode } from './clerks/commands/clerk';
+import { findChoices } from './choices';
 import { Rows } from './collections/rows';
-import { event } from './events/commands/event';
-import { hold } from './events/commands/hold';
-import { ticketPackage } from './events/commands/package';
 import { Inventory, Pool } from './events/pool';
 import { Admissions } from './gate/admissions';
 import { CodeDigests } from './gate/codeDigests';
-import { admit } from './gate/commands/admitGroup';
-import { list } from './gate/commands/list';
 import { GuestLists } from './gate/guestLists';
 import { Scans } from './gate/scans';
-import { merge } from './handIn/merge';
-import type { CommandHandler, State } from './handler';
+import type { State } from './handler';
+import { commandFingerprint, findHandler } from './handlers';
 import { HashChain, INITIAL_HASH } from './hashChain';
-import { payment } from './money/commands/payment';
-import { recount, shift } from './money/commands/shift';
 import { toBookedRefund } from './money/shiftRefunds';
 import { Shifts, toTransaction } from './money/shifts';
 import {
@@ -64,14 +57,8 @@ import {
   unknownCategoryMessage,
   unknownEventMessage,
 } from './refusals';
-import { importSale, lend, settle, writeOff } from './reserves/commands/reserve';
-import { withhold } from './reserves/commands/withhold';
 import { Reserves } from './reserves/reserves';
 import { canStore, hasFingerprint, ResultTable, type StoredResult } from './resultTable';
-import { buy } from './sales/commands/buy';
-import { confirm, print } from './sales/commands/print';
-import { replace } from './sales/commands/replace';
-import { cancel, voidSale } from './sales/commands/reversal';
 import { Reversals } from './sales/reversals';
 import {
   findTicketIndex,
@@ -84,10 +71,8 @@ import {
   toSaleView,
   toSoldItems,
 } from './sales/sales';
-import { applyNewMembers, change } from './site/commands/change';
-import { enrol, stolen, withholdStolenReserves } from './site/commands/roster';
-import { site } from './site/commands/site';
-import { update } from './site/commands/update';
+import { applyNewMembers } from './site/commands/change';
+import { withholdStolenReserves } from './site/commands/roster';
 import { LogTags } from './site/logTags';
 import { Roster } from './site/roster';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
@@ -97,51 +82,11 @@ export const RESULTS_KEPT_SLOTS = 100_000;
 /** A command that was first issued more than this many slots ago is refused as `expired`, unless its result is known. */
 export const EXPIRY_SLOTS = 50_000;
 
-/** The handler of each command. The compiler checks that none is missing. */
-const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
-  admit,
-  buy,
-  cancel,
-  change,
-  clerk,
-  confirm,
-  enrol,
-  event,
-  hold,
-  import: importSale,
-  lend,
-  list,
-  merge,
-  package: ticketPackage,
-  payment,
-  print,
-  recount,
-  replace,
-  'reset-code': resetCode,
-  settle,
-  shift,
-  site,
-  stolen,
-  update,
-  void: voidSale,
-  withhold,
-  'write-off': writeOff,
-};
-
-function findHandler({ op }: Command): CommandHandler<Command> {
-  return HANDLERS[op];
-}
-
 /** Recovers the client's original request from a command that a kiosk executed offline. Returns null for any other command. */
 function toOriginalRequest(command: Command): Command | null {
   if (!('offline' in command) || command.offline === undefined) return null;
   const { offline: requestId, ...rest } = command;
   return { ...rest, requestId };
-}
-
-/** Returns a string that is the same for two commands that ask for the same thing, regardless of who issued them, where or when. */
-export function commandFingerprint(command: Command): string {
-  return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
 }
 
 interface RequestedItem {
@@ -504,9 +449,8 @@ export class ShopState implements State {
     if (sale !== null)
       return toSoldItems({ items: groupByPackage(sale).singles }).map(({ event, category, n }) => ({ event, category, n }));
     const stored = this.findStoredResult(id);
-    if (stored?.result.op !== 'buy') return null;
-    const [, items] = JSON.parse(stored.fingerprint) as ['buy', BuyItem[]];
-    return items;
+    const choices = stored && findChoices(stored);
+    return choices?.op === 'buy' ? choices.items : null;
   }
 
   findStoredResult(id: RequestId): StoredResult | null {

@@ -6,7 +6,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import type { LedgerRecord } from '../../core/formats/ledger';
-import { findOpenedShift, type ShopReader, toRefund, toTransaction } from '../../core/tickets';
+import { findChoices, findOpenedShift, type ShopReader, toRefund, toTransaction } from '../../core/tickets';
 import { sum } from './differences';
 import type { HandedInSale } from './handIn';
 
@@ -93,7 +93,8 @@ export function describeMoneyWithoutShift(shop: ShopReader, shifts: readonly Lat
     // If its kiosk has reconnected, the sales are in the shift that was open.
     if (stored.result.ok || (entered.length > 0 && takings.length === 0)) return [];
     // The ledger may no longer hand in the opening, but the log remembers what it has refused.
-    const [, { float = 0 }] = JSON.parse(stored.fingerprint) as ['shift', { float?: number }];
+    const choices = findChoices(stored);
+    const float = choices?.op === 'shift' && 'float' in choices.action ? choices.action.float : 0;
     return localized('late_shift_refused', kiosk, money(total), money(cash), money(float));
   });
 }

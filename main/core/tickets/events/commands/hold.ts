@@ -1,14 +1,15 @@
 import type { HoldCommand } from '../../../../../shared/commands/events/hold.format';
 import { parseTime } from '../../../../../shared/domain/events/eventTimes';
-import type { CommandHandler } from '../../handler';
+import type { ChoosingHandler } from '../../handler';
 import { checkOnSale, refuse, refuseUnknownEvent, refuseUnknownHold } from '../../refusals';
 import { checkAvailability, recallIfNeeded } from '../../reserves/commands/recall';
 import { MAX_HOLDS } from '../holds';
 
 /** Sets tickets aside for a customer until a deadline, changes such a hold, or releases it. */
-export const hold: CommandHandler<HoldCommand> = {
+export const hold: ChoosingHandler<HoldCommand, { readonly event: string }> = {
   // The fingerprint omits the hold's end time, because a retry may resolve a time such as `18:30` to a different day.
   fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for, action.replaces ?? null]),
+  readChoices: ([event]: [eventOrRelease: string | object]) => (typeof event === 'string' ? { op: 'hold', event } : null),
 
   apply(state, command, slot, index) {
     const { inventory, now } = state;

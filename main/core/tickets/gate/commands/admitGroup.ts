@@ -14,7 +14,7 @@ import {
   toScans,
 } from '../../../../../shared/commands/gate/admit.format';
 import { countIdChecks } from '../../../../../shared/domain/gate/groups';
-import type { CommandHandler, State } from '../../handler';
+import type { ChoosingHandler, State } from '../../handler';
 import { type Refused, refuse } from '../../refusals';
 import { applyMove, findMove, listMembers, matchExits, mayMove } from '../countedEntries';
 import { findLastEntry, findUndoneEntry, orderScans, orderValidScans } from '../scans';
@@ -22,12 +22,21 @@ import { acceptScan, admitOne, applyScan, checkScan, isInForce, lookUpScan, type
 
 type Verdict = AdmitResult | Refused;
 
-export const admit: CommandHandler<AdmitCommand> = {
-  // Which tickets the kiosk has chosen depends on its state, so they must not tell a repeat from the first attempt.
+export interface AdmitChoices {
+  /** The ticket's sale or guest list. */
+  readonly owner: string;
+  readonly event: string;
+  /** It is 0 for a group. */
+  readonly number: number;
+}
+
+export const admit: ChoosingHandler<AdmitCommand, AdmitChoices> = {
+  // A group's fingerprint omits its tickets, because the kiosk chooses them by its state, and a repeat may choose others.
   fingerprint: (command) =>
     isGroupCommand(command)
       ? [command.action, command.sale, command.event, 0, 'group', command.group.count ?? 'all']
       : admitOne.fingerprint(command),
+  readChoices: ([, owner, event, number]: [string, string, string, number]) => ({ op: 'admit', owner, event, number }),
 
   apply(state, command, slot, index) {
     if (!isGroupCommand(command)) return applySingle(state, command, slot);

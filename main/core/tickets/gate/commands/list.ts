@@ -3,7 +3,7 @@ import { LIST_CODES_MAX, MAX_LISTS } from '../../../../../shared/constants';
 import { isOver } from '../../../../../shared/domain/events/eventTimes';
 import { type GuestList, LIST_DIGEST_LENGTH, type ListEvent } from '../../../../../shared/domain/gate/lists';
 import type { Pool } from '../../events/pool';
-import type { CommandHandler, State } from '../../handler';
+import type { ChoosingHandler, State } from '../../handler';
 import { type Refused, refuse, refuseUnknownEvent } from '../../refusals';
 import { checkAvailability, type Demand, recallIfNeeded } from '../../reserves/commands/recall';
 import { listEventIds } from '../guestLists';
@@ -18,8 +18,14 @@ interface ListPlan {
   readonly isListed: (number: number) => boolean;
 }
 
+export interface ListChoices {
+  readonly list: string;
+  readonly events: string[] | undefined;
+  readonly takesPlaces: boolean | undefined;
+}
+
 /** Makes, changes or erases a guest list. An import is staged in parts, and takes effect only with its last command. */
-export const list: CommandHandler<ListCommand> = {
+export const list: ChoosingHandler<ListCommand, ListChoices> = {
   // The draft is left out, because stored logs have retries of an import under another draft id.
   fingerprint: ({ list, action }) => [
     list,
@@ -28,6 +34,7 @@ export const list: CommandHandler<ListCommand> = {
     ...('takesPlaces' in action ? [action.takesPlaces] : []),
     ...('replaces' in action && action.replaces !== undefined ? [action.replaces] : []),
   ],
+  readChoices: ([list, , events, takesPlaces]: [string, string, string[]?, boolean?]) => ({ op: 'list', list, events, takesPlaces }),
 
   apply(state, command, slot) {
     const { lists } = state;

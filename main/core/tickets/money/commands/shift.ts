@@ -1,11 +1,12 @@
 import type { RecountCommand } from '../../../../../shared/commands/money/recount.format';
-import type { ShiftCommand } from '../../../../../shared/commands/money/shift.format';
+import type { ShiftAction, ShiftCommand } from '../../../../../shared/commands/money/shift.format';
 import { type CheckCount, countChecks } from '../../../../../shared/domain/money/bankChecks';
-import type { CommandHandler, State } from '../../handler';
+import type { ChoosingHandler, CommandHandler, State } from '../../handler';
 import { listChecks } from '../bankChecks';
 
-export const shift: CommandHandler<ShiftCommand> = {
+export const shift: ChoosingHandler<ShiftCommand, { readonly action: ShiftAction }> = {
   fingerprint: ({ action }) => [action],
+  readChoices: ([action]: [ShiftAction]) => ({ op: 'shift', action }),
 
   apply(state, command, slot) {
     const { action } = command;

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../../shared/commands';
-import { type BuyCommand, countTickets } from '../../../../../shared/commands/sales/buy.format';
+import { type BuyCommand, type BuyItem, countTickets } from '../../../../../shared/commands/sales/buy.format';
 import { MAX_TICKETS_PER_BUY } from '../../../../../shared/constants';
 import type { Hold } from '../../../../../shared/domain/events/events';
 import { findPrice } from '../../../../../shared/domain/events/packagePrices';
@@ -15,7 +15,7 @@ import { supports } from '../../../../../shared/domain/site/features';
 import { formatMoney, type MoneyFormat } from '../../../../../shared/i18n/formatters';
 import { resolvePackage, toPricedEvent } from '../../events/commands/package';
 import type { Pool } from '../../events/pool';
-import type { CommandHandler, State } from '../../handler';
+import type { ChoosingHandler, State } from '../../handler';
 import { checkRoomForCheck } from '../../money/bankChecks';
 import { toTransaction } from '../../money/shifts';
 import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../../refusals';
@@ -23,9 +23,10 @@ import { checkAvailability, recallIfNeeded } from '../../reserves/commands/recal
 import { type NewSale, type SaleItem, toBuyResult } from '../sales';
 
 /** Sells all of the items and packages, or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
-export const buy: CommandHandler<BuyCommand> = {
+export const buy: ChoosingHandler<BuyCommand, { readonly items: readonly BuyItem[] }> = {
   // The fingerprint omits the payment: a retry with a different payment is still the same sale, and gets the original result.
   fingerprint: ({ items, packages }) => (packages === undefined ? [items] : [items, packages]),
+  readChoices: ([items]: [BuyItem[]]) => ({ op: 'buy', items }),
 
   apply(state, command, slot, index) {
     const { inventory, shifts, sales, venueSettings } = state;
