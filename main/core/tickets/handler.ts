@@ -1,69 +1,28 @@
-import type { KioskId, Slot } from '../../../shared/ballot';
+import type { Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results.format';
-import type { Clerk } from '../../../shared/domain/clerks/clerks';
-import type { PackageSpec } from '../../../shared/domain/events/packageSpec';
 import type { TicketCode } from '../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../shared/domain/ids';
-import type { VenueSettings } from '../../../shared/domain/site/site';
-import type { Updates } from '../../../shared/domain/site/updates';
-import type { EpochRecord, MembershipEntry } from '../formats/snapshot';
-import type { Member } from '../formats/values';
-import type { Inventory } from './events/pool';
-import type { Admissions } from './gate/admissions';
-import type { CodeDigests } from './gate/codeDigests';
-import type { GuestLists } from './gate/guestLists';
-import type { Scans } from './gate/scans';
-import type { Shifts } from './money/shifts';
-import type { Reserves } from './reserves/reserves';
+import type { ClerksState } from './clerks/state';
+import type { EventsState } from './events/state';
+import type { GateState } from './gate/state';
+import type { MoneyState } from './money/state';
+import type { ReservesState } from './reserves/state';
 import type { StoredResult } from './resultTable';
-import type { Reversals } from './sales/reversals';
-import type { Sale, Sales } from './sales/sales';
-import type { LogTags } from './site/logTags';
-import type { Roster } from './site/roster';
+import type { Sale } from './sales/sales';
+import type { SalesState } from './sales/state';
+import type { SiteState } from './site/state';
 
-/** The tables that commands read and change. */
-export interface State {
-  /** The site's currency, time zone and place. It is null only before slot 1 is applied, so command handlers can rely on it. */
-  venueSettings: VenueSettings | null;
+/** The state as a handler has it. It changes another subject's part only through that subject's methods and functions. */
+export interface State extends ClerksState, EventsState, GateState, MoneyState, ReservesState, SalesState, SiteState, Questions {}
+
+/** What a handler may ask `ShopState` itself. */
+interface Questions {
   /** The log's time, in ms since 1970. It goes back if a wrong clock is corrected. */
   readonly now: number;
   /** The last applied slot, or the one that is being applied. */
   readonly applied: Slot;
-  readonly commandsVersion: number;
-  readonly logTags: LogTags;
-  readonly sales: Sales;
-  readonly reversals: Reversals;
-  readonly admissions: Admissions;
-  readonly scans: Scans;
-  readonly lists: GuestLists;
-  readonly codeDigests: CodeDigests;
-  readonly inventory: Inventory;
-  /** The packages that are not withdrawn, by id, oldest first. */
-  readonly packages: Map<string, PackageSpec>;
-  /**
-   * The clerks by id. PINs are checked at the kiosk where they are typed. The list is replicated so that a disabled clerk is refused
-   * everywhere, and so that at least one manager always remains.
-   */
-  readonly clerks: Map<string, Clerk>;
-  /** The hash of the emergency sheet's reset code, or null if the code was used or the site never had one. */
-  resetCodeHash: string | null;
-  /** Undefined until the site's first update. */
-  updates: Updates | undefined;
-  readonly shifts: Shifts;
-  readonly reserves: Reserves;
-  readonly roster: Roster;
-  /** Every list of members that the site has had, oldest first. */
-  readonly memberships: readonly MembershipEntry[];
-  /** Oldest first; see `epochs.ts`. */
-  readonly epochs: readonly EpochRecord[];
-  /** The members of the newest configuration. */
-  readonly members: readonly Member[];
   /** Returns every secret that a ticket has had, oldest first. The list is empty if the sale is unknown. */
   ticketSecrets(ticket: Omit<TicketCode, 'secret'>): readonly number[];
-  /** Whether any incarnation of this kiosk is or was a member. */
-  wasEverMember(kiosk: KioskId): boolean;
-  /** Whether this incarnation is in the newest configuration. */
-  isMember(incarnation: string): boolean;
   /**
    * Returns the sale's owner: the kiosk incarnation that alone may print its original tickets or cancel it. Returns null if any kiosk may.
    */

@@ -4,78 +4,31 @@ import { isClearlyAfter } from '../../../shared/clocks';
 import { type Command, findLoggedDefinition } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results.format';
 import type { BuyItem } from '../../../shared/commands/sales/buy.format';
-import { PERMISSIONS } from '../../../shared/constants';
-import type { Clerk } from '../../../shared/domain/clerks/clerks';
-import type { EventList, EventState } from '../../../shared/domain/events/events';
-import type { PackageSpec } from '../../../shared/domain/events/packageSpec';
-import { groupByPackage } from '../../../shared/domain/events/packages';
+import type { EventState } from '../../../shared/domain/events/events';
 import type { TicketCode } from '../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../shared/domain/ids';
-import { supports } from '../../../shared/domain/site/features';
-import { listKiosksIn, toKnownKey } from '../../../shared/domain/site/keys';
-import type { VenueSettings } from '../../../shared/domain/site/site';
-import type { Updates } from '../../../shared/domain/site/updates';
-import type { MessageFields } from '../../../shared/i18n/messages';
 import { invariant } from '../../../shared/invariant';
-import { canonicalJson, sha256 } from '../../lib/hash';
 import { mayStartEpoch } from '../formats/epochs';
-import {
-  type EpochRecord,
-  getFirstGovernedSlot,
-  type MembershipEntry,
-  type Snapshot,
-  type SnapshotPart,
-  toMembershipEntry,
-} from '../formats/snapshot';
-import {
-  type Bootstrap,
-  type ConfigurationEntry,
-  commandsIn,
-  findSubmitter,
-  type Member,
-  type Recovery,
-  type Value,
-} from '../formats/values';
-import { findChoices } from './choices';
+import { type Snapshot, type SnapshotPart } from '../formats/snapshot';
+import { type ConfigurationEntry, commandsIn, findSubmitter, type Member, type Value } from '../formats/values';
+import { Staff } from './clerks/state';
 import { Rows } from './collections/rows';
-import { Inventory, Pool } from './events/pool';
-import { Admissions } from './gate/admissions';
-import { CodeDigests } from './gate/codeDigests';
-import { GuestLists } from './gate/guestLists';
-import { Scans } from './gate/scans';
+import { listEvents, type RequestedItem, type ResolvedItems, resolveItems } from './events/queries';
+import { bootstrapEvents, restoreEvents, saveEvents } from './events/state';
+import { restoreGate, saveGate } from './gate/state';
 import type { State } from './handler';
 import { commandFingerprint, findHandler } from './handlers';
 import { HashChain, INITIAL_HASH } from './hashChain';
-import { toBookedRefund } from './money/shiftRefunds';
-import { Shifts, toTransaction } from './money/shifts';
-import {
-  refuse,
-  refuseCancelled,
-  refuseExpired,
-  refuseReusedId,
-  refuseWithdrawnChange,
-  unknownCategoryMessage,
-  unknownEventMessage,
-} from './refusals';
-import { Reserves } from './reserves/reserves';
+import { restoreMoney, saveMoney } from './money/state';
+import { refuse, refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawnChange } from './refusals';
+import { recoverReserves, restoreReserves, saveReserves } from './reserves/state';
 import { canStore, hasFingerprint, ResultTable, type StoredResult } from './resultTable';
-import { Reversals } from './sales/reversals';
-import {
-  findTicketIndex,
-  formatSaleId,
-  hasSameItems,
-  listSecrets,
-  type Sale,
-  Sales,
-  toBuyResult,
-  toSaleView,
-  toSoldItems,
-} from './sales/sales';
+import { type FindEntry, findItems, findOwner, findSaleByRequest, findSaleView, listTicketSecrets, viewSale } from './sales/queries';
+import { hasSameItems, type Sale, toBuyResult } from './sales/sales';
+import { restoreSales, saveSales } from './sales/state';
 import { applyNewMembers } from './site/commands/change';
-import { withholdStolenReserves } from './site/commands/roster';
-import { LogTags } from './site/logTags';
-import { Roster } from './site/roster';
-import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
+import { Site } from './site/state';
+import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, type Tables, unpackHeader } from './snapshotHeader';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
 export const RESULTS_KEPT_SLOTS = 100_000;
@@ -89,19 +42,6 @@ function toOriginalRequest(command: Command): Command | null {
   return { ...rest, requestId };
 }
 
-interface RequestedItem {
-  readonly n: number;
-  readonly event?: string | undefined;
-  readonly category?: string | undefined;
-}
-
-/** In hexadecimal digits. Every hello carries all epochs, so their hashes are cut to 128 bits. */
-const EPOCH_HASH_LENGTH = 32;
-const digestForEpoch = (value: unknown) => sha256(canonicalJson(value)).slice(0, EPOCH_HASH_LENGTH);
-
-export type ResolvedItems =
-  { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
-
 /**
  * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so this
  * class uses no clock, random numbers or locale, except in the wording of refusals, which is not hashed and decides nothing.
@@ -110,37 +50,33 @@ export type ResolvedItems =
  * kiosks alike. `total.test.ts` checks this with generated commands.
  *
  * The state includes the results of earlier requests, so that each request takes effect at most once (Ongaro's dissertation, section 6.3).
+ *
+ * Each subject's folder has a `state.ts`, which restores and saves its part. This class only puts those parts together.
  */
 export class ShopState implements State {
-  readonly clerks: Map<string, Clerk>;
-  resetCodeHash: string | null;
-  updates: Updates | undefined;
-  venueSettings: VenueSettings | null;
-  readonly logTags: LogTags;
-  readonly shifts: Shifts;
-  readonly sales: Sales;
-  readonly reversals: Reversals;
-  readonly admissions: Admissions;
-  readonly scans: Scans;
-  readonly lists: GuestLists;
-  readonly codeDigests: CodeDigests;
-  readonly inventory: Inventory;
-  readonly packages: Map<string, PackageSpec>;
-  readonly reserves: Reserves;
-  readonly roster: Roster;
-  /** Oldest first; see `epochs.ts`. */
-  epochs: readonly EpochRecord[];
+  readonly site: Site;
+  readonly staff: Staff;
+  readonly logTags: State['logTags'];
+  readonly roster: State['roster'];
+  readonly inventory: State['inventory'];
+  readonly packages: State['packages'];
+  readonly reserves: State['reserves'];
+  readonly sales: State['sales'];
+  readonly reversals: State['reversals'];
+  readonly shifts: State['shifts'];
+  readonly admissions: State['admissions'];
+  readonly scans: State['scans'];
+  readonly lists: State['lists'];
+  readonly codeDigests: State['codeDigests'];
   /** The results that never expire: those of successful membership changes and of commands that were executed offline. */
   private readonly permanentResults: ResultTable;
   /** The results that are neither permanent nor recorded in `sales`. Each is kept for RESULTS_KEPT_SLOTS slots. */
   private readonly recentResults: ResultTable;
   /** The row tables, keyed by their names in a snapshot. */
-  private readonly tables: Readonly<Record<TableKind, Rows>>;
-  private readonly membership: MembershipEntry[];
+  private readonly tables: Tables;
   private slot: Slot;
   private time: number;
   private readonly chain: HashChain;
-  private version: number;
 
   /** Creates an empty state, or restores one from a snapshot. It throws InvariantError if the snapshot is invalid. */
   constructor(snapshot: Snapshot | null = null) {
@@ -153,50 +89,20 @@ export class ShopState implements State {
     this.slot = header.slot;
     this.time = header.time;
     this.chain = new HashChain(header.slot, header.hash);
-    this.version = header.version;
-    this.venueSettings = header.locality;
-    this.membership = [...header.membership];
-    this.inventory = new Inventory(
-      header.pools.map((state) => Pool.restore(state)),
-      header.time,
-    );
-    this.packages = new Map(header.packages?.map((spec) => [spec.id, spec]));
-    this.clerks = new Map(header.clerks.map((record) => [record.id, record]));
-    this.resetCodeHash = header.resetCodeHash ?? null;
-    this.updates = header.updates;
-    this.logTags = new LogTags(header.logTags);
-    this.shifts = new Shifts(
-      header.openShifts,
-      header.lastShift,
-      this.tables.shifts,
-      new Map(header.reportedSince),
-      header.corrections,
-      header.recounts,
-    );
-    this.reserves = new Reserves(this.inventory, header.reserves);
-    this.roster = new Roster(header.roster);
-    this.epochs = header.epochs;
-    this.sales = new Sales(
-      this.inventory.pools,
-      () => this.venueSettings!.currency,
-      this.logTags,
-      this.tables.sales,
-      header.replacements,
-      new Map(header.references),
-    );
-    this.reversals = new Reversals(this.tables.undone, (row) => this.sales.readReportFields(row));
-    for (const row of this.reversals.listCancelledAfterClose()) {
-      const sale = this.sales.read(row);
-      this.shifts.subtractSale(sale.shift, toTransaction(sale, header.locality!.currency));
-    }
-    for (const refund of this.reversals.unpaid.filter(({ afterClose }) => afterClose)) {
-      const sale = this.sales.read(refund.sale);
-      this.shifts.addUnpaid(sale.shift, toBookedRefund(this, sale, refund));
-    }
-    this.admissions = new Admissions(this.tables.admissions);
-    this.scans = new Scans(this.tables.scans);
-    this.lists = new GuestLists(header.lists ?? [], this.tables.lists);
-    this.codeDigests = new CodeDigests(this.tables.digests);
+    // Each subject is restored after those that it reads.
+    this.site = new Site(header);
+    ({ logTags: this.logTags, roster: this.roster } = this.site);
+    this.staff = new Staff(header);
+    ({ inventory: this.inventory, packages: this.packages } = restoreEvents(header));
+    ({ reserves: this.reserves } = restoreReserves(header, this.inventory));
+    ({ sales: this.sales, reversals: this.reversals } = restoreSales(header, this.tables, this));
+    ({ shifts: this.shifts } = restoreMoney(header, this.tables, this));
+    ({
+      admissions: this.admissions,
+      scans: this.scans,
+      lists: this.lists,
+      codeDigests: this.codeDigests,
+    } = restoreGate(header, this.tables));
     this.permanentResults = new ResultTable(Number.POSITIVE_INFINITY, this.tables.lasting);
     this.recentResults = new ResultTable(RESULTS_KEPT_SLOTS, this.tables.refusals);
   }
@@ -204,78 +110,20 @@ export class ShopState implements State {
   /** Returns a snapshot of the state after the last applied slot. Applying more slots does not affect it. */
   snapshot(): Snapshot {
     const tableParts = TABLE_KINDS.flatMap((kind) => this.tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
-    const reserves = this.reserves.state();
-    const reportedSince = [...this.shifts.reportedSince];
-    const header: SnapshotHeader = {
+    const header: Required<SnapshotHeader> = {
       slot: this.slot,
       time: this.time,
       hash: this.hash,
-      version: this.version,
-      locality: this.venueSettings,
-      pools: this.inventory.pools.map((pool) => pool.state()),
-      ...(this.packages.size === 0 ? {} : { packages: [...this.packages.values()] }),
-      membership: this.membership,
-      ...(this.logTags.all.length === 0 ? {} : { logTags: this.logTags.all }),
-      clerks: [...this.clerks.values()],
-      ...(this.resetCodeHash === null ? {} : { resetCodeHash: this.resetCodeHash }),
-      ...(this.updates && { updates: this.updates }),
-      openShifts: this.shifts.openShifts,
-      lastShift: this.shifts.lastShiftNumber,
-      ...(this.shifts.corrections.length === 0 ? {} : { corrections: [...this.shifts.corrections] }),
-      ...(this.shifts.recounts.length === 0 ? {} : { recounts: this.shifts.recounts }),
-      ...(reserves === null ? {} : { reserves }),
-      ...(reportedSince.length === 0 ? {} : { reportedSince }),
-      roster: this.roster.state(),
-      epochs: this.epochs,
-      ...(this.sales.replacements.length === 0 ? {} : { replacements: this.sales.replacements }),
-      ...(this.sales.references.size === 0 ? {} : { references: [...this.sales.references] }),
-      ...(this.lists.all.length === 0 ? {} : { lists: this.lists.all }),
       firstRows: mapTables((kind) => this.tables[kind].first),
+      ...this.site.save(),
+      ...this.staff.save(),
+      ...saveEvents(this),
+      ...saveReserves(this),
+      ...saveSales(this),
+      ...saveMoney(this),
+      ...saveGate(this),
     };
-    return { slot: this.slot, hash: this.hash, parts: [...packHeader(header), ...tableParts] };
-  }
-
-  /** Every list of members that the site has had, oldest first. A replica that starts from a snapshot needs them. */
-  get memberships(): readonly MembershipEntry[] {
-    return this.membership;
-  }
-
-  get members(): readonly Member[] {
-    return this.membership.at(-1)?.members ?? [];
-  }
-
-  isMember(incarnation: string): boolean {
-    return this.members.some((member) => member.incarnation === incarnation);
-  }
-
-  wasEverMember(kiosk: KioskId): boolean {
-    return this.membership.some(({ members }) => members.some((member) => member.node === kiosk));
-  }
-
-  /** Reports whether an incarnation's vote has gone to another one with the same key. It never gets one again. */
-  isReplaced({ node, incarnation }: Pick<Member, 'node' | 'incarnation'>): boolean {
-    const holders = this.membership.flatMap(({ members }) => members.filter((member) => member.node === node));
-    return holders.at(-1)?.incarnation !== incarnation && holders.some((holder) => holder.incarnation === incarnation);
-  }
-
-  /**
-   * Returns the owner of a sale, or null if it has none. The owner is the selling kiosk's incarnation at the time the sale entered the log.
-   */
-  findOwner({ own, slot, kiosk }: Sale): string | null {
-    const members = own ? this.membership.findLast((entry) => entry.slot <= slot)!.members : [];
-    return members.find((member) => member.node === kiosk)?.incarnation ?? null;
-  }
-
-  /**
-   * Returns how many reserves the members may hold at once. This is two per member, because a kiosk borrows a new reserve
-   * before it returns the old one.
-   */
-  maxReserves({ members }: MembershipEntry): number {
-    return members.length * 2;
-  }
-
-  get commandsVersion(): number {
-    return this.version;
+    return { slot: this.slot, hash: this.hash, parts: [...packHeader({ ...HEADER_ORDER, ...header }), ...tableParts] };
   }
 
   /** The last applied slot. */
@@ -329,9 +177,8 @@ export class ShopState implements State {
     if (value.kind === 'batch' && value.setsTimeBack) this.setTime(value.at);
     else if (value.kind === 'batch' || value.kind === 'recovery') this.setTime(Math.max(this.time, value.at));
     const kiosksBefore = commandsIn(value).some(mayStartEpoch) ? this.kiosksDigest : null;
-    // This comes first, because the entry may be the next configuration.
-    const isInForce = slot > 1 && slot === getFirstGovernedSlot(this.membership.at(-1)!);
-    if (isInForce) this.roster.finishRetirement(slot);
+    // The newest configuration takes over before the entry is applied, because the entry may be the next configuration.
+    const isInForce = this.site.bringIntoForce(slot);
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
     const haveKiosksChanged = kiosksBefore !== null && kiosksBefore !== this.kiosksDigest;
@@ -339,26 +186,9 @@ export class ShopState implements State {
     return results;
   }
 
-  /** The hash covers part of the state as well as the log, because a false snapshot could come with the hash of the true log. */
+  /** Starts an epoch whose hash covers the clerks as well as the log, because a false snapshot could come with the hash of the true log. */
   private startEpoch(): void {
-    const epoch = {
-      slot: this.slot,
-      seed: digestForEpoch([this.hash, [...this.clerks.values()], this.resetCodeHash]),
-      kiosks: this.kiosksDigest,
-      revoked: this.roster.state().revocations.flatMap(({ kiosk, slot }) => (slot === this.slot ? kiosk : [])),
-    };
-    this.epochs = [...this.epochs, { ...epoch, hash: digestForEpoch(epoch) }];
-  }
-
-  /** Whether each epoch matches its hash, and the newest has this state's kiosks. Only a forged snapshot can make that false. */
-  get matchesEpochs(): boolean {
-    const isSound = ({ hash, ...epoch }: EpochRecord) => epoch.slot <= this.applied && hash === digestForEpoch(epoch);
-    return this.epochs.every(isSound) && (this.epochs.at(-1)?.kiosks ?? this.kiosksDigest) === this.kiosksDigest;
-  }
-
-  /** A digest of the keys and the members. It changes only with a new epoch. */
-  get kiosksDigest(): string {
-    return digestForEpoch([this.roster.state(), this.memberships]);
+    this.site.startEpoch(this.slot, [this.hash, [...this.clerks.values()], this.resetCodeHash]);
   }
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
@@ -369,88 +199,7 @@ export class ShopState implements State {
   /** Reports whether a command requires a newer commands version than the log has enabled. Some kiosks may not understand it. */
   requiresNewerVersion(command: Command): boolean {
     const { getMinVersion } = findLoggedDefinition(command.op);
-    return (getMinVersion?.(command as never) ?? 1) > this.version;
-  }
-
-  events(): readonly EventState[] {
-    const listsByEvent = new Map<string, EventList[]>();
-    for (const { id, name, events } of this.lists.all)
-      for (const { event, count, places } of events)
-        listsByEvent.set(event, [...(listsByEvent.get(event) ?? []), { id, name, count, places }]);
-    return this.inventory.pools.map((pool) => {
-      const lists = listsByEvent.get(pool.spec.id);
-      return lists === undefined ? pool.view() : { ...pool.view(), lists };
-    });
-  }
-
-  /** Returns the committed sale with this id, such as 2.1, or null. */
-  sale(id: string): SaleView | null {
-    const sale = this.sales.find(id);
-    return sale === null ? null : this.view(sale);
-  }
-
-  /** Returns every secret that a ticket has had, oldest first. Only the last one is valid. The list is empty if the sale is unknown. */
-  ticketSecrets({ sale: id, event, number }: Omit<TicketCode, 'secret'>): readonly number[] {
-    const sale = this.sales.find(id);
-    return sale === null ? [] : listSecrets(sale, findTicketIndex(sale, event, number));
-  }
-
-  /** Returns a sale as screens and printers see it, with its refunds and admissions. */
-  view(sale: Sale, findEntry = (ticketIndex: number) => this.admissions.find({ sale: sale.row, ticketIndex })): SaleView {
-    const corrections = this.shifts.findCorrections(formatSaleId(sale));
-    const view = toSaleView(sale, this.reversals.findBySale(sale.row), (ticketIndex) => findEntry(ticketIndex) ?? undefined);
-    return corrections.length === 0 ? view : { ...view, corrections };
-  }
-
-  /** Returns an event's index in `inventory.pools`, or undefined if the event is unknown. Rows of sales refer to events by this index. */
-  eventIndex(id: string): number | undefined {
-    const index = this.inventory.pools.findIndex(({ spec }) => spec.id === id);
-    return index === -1 ? undefined : index;
-  }
-
-  /** Returns the sale that a request made, or null if it made none. */
-  findSaleByRequest(id: RequestId): SaleView | null {
-    const sale = this.sales.findByRequest(id);
-    return sale === null || sale.status === 'never' ? null : this.view(sale);
-  }
-
-  /**
-   * Fills in the default event and category wherever an item omits them. A retry resolves to the same items as the first attempt, even if
-   * the defaults have changed since.
-   * @param now the time in ms since 1970
-   * @param originalItems the items of the first attempt, if this is a retry
-   */
-  resolveItems(items: readonly RequestedItem[], now: number, originalItems: readonly BuyItem[] | null = null): ResolvedItems {
-    const resolved: BuyItem[] = [];
-    for (const [index, { n, event, category }] of items.entries()) {
-      const originalItem = originalItems?.length === items.length ? originalItems[index] : undefined;
-      if (
-        originalItem?.n === n &&
-        (event ?? originalItem.event) === originalItem.event &&
-        (category ?? originalItem.category) === originalItem.category
-      ) {
-        resolved.push(originalItem);
-        continue;
-      }
-      const pool = event === undefined ? this.inventory.findDefaultPool(now) : this.inventory.get(event);
-      if (pool === undefined) return { ok: false, refusal: unknownEventMessage(event ?? '', this.inventory.ids) };
-      const categoryId = category ?? pool.categories[0]?.id;
-      if (categoryId === undefined || pool.indexOf(categoryId) === -1)
-        return { ok: false, refusal: unknownCategoryMessage(pool, categoryId ?? '') };
-      resolved.push({ event: pool.spec.id, category: categoryId, n });
-    }
-    return { ok: true, items: resolved };
-  }
-
-  /** Returns the items of the `buy` request with this id, without its packages, or null if that request is not in the log. */
-  findItems(id: RequestId): readonly BuyItem[] | null {
-    const sale = this.sales.findByRequest(id);
-    if (sale?.status === 'never') return null;
-    if (sale !== null)
-      return toSoldItems({ items: groupByPackage(sale).singles }).map(({ event, category, n }) => ({ event, category, n }));
-    const stored = this.findStoredResult(id);
-    const choices = stored && findChoices(stored);
-    return choices?.op === 'buy' ? choices.items : null;
+    return (getMinVersion?.(command as never) ?? 1) > this.commandsVersion;
   }
 
   findStoredResult(id: RequestId): StoredResult | null {
@@ -459,59 +208,26 @@ export class ShopState implements State {
 
   private execute(slot: Slot, value: Value): readonly CommandResult[] {
     invariant((slot === 1) === (value.kind === 'bootstrap'), `a ${value.kind} in slot ${slot}: slot 1, and no other, founds the site`);
-    const previousMembership = value.kind === 'batch' ? undefined : this.membership.at(-1);
-    const membership = toMembershipEntry(
-      slot,
-      value,
-      previousMembership === undefined ? null : { ...previousMembership, fromSlot: getFirstGovernedSlot(previousMembership) },
-    );
-    if (membership !== null) this.membership.push(membership);
-    for (const { node: kiosk } of membership?.members ?? []) this.roster.endJoining(kiosk);
+    const membersBefore = this.members;
+    const haveMembersChanged = this.site.addMembership(slot, value);
     switch (value.kind) {
       case 'bootstrap':
-        this.bootstrap(value);
+        this.site.bootstrap(value);
+        this.staff.bootstrap(value);
+        bootstrapEvents(this, value.events);
         return [];
       case 'no-op':
         return [];
       case 'recovery':
-        this.logTags.add(slot, value.tag);
-        this.holdBack(slot, value, this.roster.recover(value.members[0]!.node, value.keys, slot), previousMembership!);
-        withholdStolenReserves(this, listKiosksIn(this.roster.keys, 'stolen'));
+        recoverReserves(this, slot, value, this.site.recover(slot, value), membersBefore.length);
         return [];
       case 'version':
-        this.version = Math.max(this.version, value.version);
+        this.site.raiseVersion(value.version);
         return [];
       case 'configuration':
-        return [this.applyConfiguration(slot, value, membership !== null)];
+        return [this.applyConfiguration(slot, value, haveMembersChanged)];
       case 'batch':
         return value.commands.map((command, position) => this.applyOnce(slot, position + 1, command));
-    }
-  }
-
-  /** Turns the selling order of each event round, and holds back what the kiosks that a recovery has left behind may have sold. */
-  private holdBack(slot: Slot, { unseen }: Recovery, kiosks: KioskId[], before: MembershipEntry): void {
-    const reserveCount = this.maxReserves(before);
-    const items = this.inventory.pools.flatMap((pool) => {
-      const item = pool.recover(unseen?.find(({ event }) => event === pool.spec.id)?.n, reserveCount);
-      if (item === null || !supports(this, 'withholding')) return item ?? [];
-      return { ...item, origin: { ranges: [...item.ranges], margin: (pool.spec.keep ?? 0) * reserveCount } };
-    });
-    if (items.length > 0)
-      this.reserves.heldBack.all.push({ id: this.logTags.formatId(slot, 1), kiosks, since: this.time, state: 'open', items });
-  }
-
-  private bootstrap({ enrolments, events, locality, manager, version }: Bootstrap): void {
-    this.roster.add(enrolments.map(toKnownKey), 1);
-    this.version = version;
-    this.venueSettings = locality;
-    if (manager !== undefined) {
-      const { resetCodeHash = null, ...record } = manager;
-      this.clerks.set(manager.id, { ...record, permissions: [...PERMISSIONS], active: true });
-      this.resetCodeHash = resetCodeHash;
-    }
-    for (const event of events) {
-      invariant(this.inventory.get(event.id) === undefined, `event ${event.id} is founded twice`);
-      this.inventory.add(new Pool(event));
     }
   }
 
@@ -611,7 +327,125 @@ export class ShopState implements State {
   private isExpired(command: Command): boolean {
     return this.slot > command.issued + EXPIRY_SLOTS && !('offline' in command);
   }
+
+  // The rest only hands questions on to the subjects, where they are described.
+
+  get clerks(): State['clerks'] {
+    return this.staff.clerks;
+  }
+
+  get resetCodeHash(): State['resetCodeHash'] {
+    return this.staff.resetCodeHash;
+  }
+
+  get venueSettings(): State['venueSettings'] {
+    return this.site.venueSettings;
+  }
+
+  get updates(): State['updates'] {
+    return this.site.updates;
+  }
+
+  get commandsVersion(): State['commandsVersion'] {
+    return this.site.commandsVersion;
+  }
+
+  get memberships(): State['memberships'] {
+    return this.site.memberships;
+  }
+
+  get members(): State['members'] {
+    return this.site.members;
+  }
+
+  get epochs(): State['epochs'] {
+    return this.site.epochs;
+  }
+
+  get kiosksDigest(): State['kiosksDigest'] {
+    return this.site.kiosksDigest;
+  }
+
+  get matchesEpochs(): boolean {
+    return this.site.matchesEpochs(this.slot);
+  }
+
+  isMember(incarnation: string): boolean {
+    return this.site.isMember(incarnation);
+  }
+
+  wasEverMember(kiosk: KioskId): boolean {
+    return this.site.wasEverMember(kiosk);
+  }
+
+  isReplaced(member: Pick<Member, 'node' | 'incarnation'>): boolean {
+    return this.site.isReplaced(member);
+  }
+
+  events(): readonly EventState[] {
+    return listEvents(this);
+  }
+
+  eventIndex(id: string): number | undefined {
+    return this.inventory.findIndex(id);
+  }
+
+  resolveItems(items: readonly RequestedItem[], now: number, originalItems: readonly BuyItem[] | null = null): ResolvedItems {
+    return resolveItems(this, items, now, originalItems);
+  }
+
+  sale(id: string): SaleView | null {
+    return findSaleView(this, id);
+  }
+
+  view(sale: Sale, findEntry?: FindEntry): SaleView {
+    return viewSale(this, sale, findEntry);
+  }
+
+  findSaleByRequest(id: RequestId): SaleView | null {
+    return findSaleByRequest(this, id);
+  }
+
+  findItems(id: RequestId): readonly BuyItem[] | null {
+    return findItems(this, id);
+  }
+
+  findOwner(sale: Sale): string | null {
+    return findOwner(this, sale);
+  }
+
+  ticketSecrets(ticket: Omit<TicketCode, 'secret'>): readonly number[] {
+    return listTicketSecrets(this, ticket);
+  }
 }
+
+/** The fields of a header, in the order in which a snapshot has them. */
+const HEADER_ORDER: Record<keyof SnapshotHeader, null> = {
+  slot: null,
+  time: null,
+  hash: null,
+  version: null,
+  locality: null,
+  pools: null,
+  packages: null,
+  membership: null,
+  logTags: null,
+  clerks: null,
+  resetCodeHash: null,
+  updates: null,
+  openShifts: null,
+  lastShift: null,
+  corrections: null,
+  recounts: null,
+  reserves: null,
+  reportedSince: null,
+  roster: null,
+  epochs: null,
+  replacements: null,
+  references: null,
+  lists: null,
+  firstRows: null,
+};
 
 const EMPTY_HEADER: SnapshotHeader = {
   slot: 0,

@@ -11,6 +11,7 @@ import {
   snapshotHeaderSchema,
 } from '../formats/snapshot';
 import { needsNewerProgram, SNAPSHOT_PART_KINDS } from '../formats/values';
+import type { Rows } from './collections/rows';
 
 /**
  * The header of a snapshot, which holds all state except the row tables. `locality` is null only before slot 1 is applied, and that empty
@@ -21,9 +22,13 @@ export type SnapshotHeader = Omit<ReturnType<typeof snapshotHeaderSchema.parse>,
   readonly membership: readonly MembershipEntry[];
 };
 
+/** Some fields of a header, as their subject saves them. It must name each, and one that is undefined is left out of the snapshot. */
+export type Saved<Key extends keyof SnapshotHeader> = Required<Pick<SnapshotHeader, Key>>;
+
 /** The tables whose rows are stored in the parts of a snapshot. */
 export const TABLE_KINDS = SNAPSHOT_PART_KINDS.filter((kind) => kind !== 'head');
 export type TableKind = (typeof TABLE_KINDS)[number];
+export type Tables = Readonly<Record<TableKind, Rows>>;
 
 /** Returns an object with one value for each table. */
 export function mapTables<T>(create: (kind: TableKind) => T): Record<TableKind, T> {

@@ -175,11 +175,9 @@ it('lists conflicts at the gates in the order in which they happened, not in the
   const { shop } = new TestBoxOffice();
   const scan = (at: number) => ({ kiosk: 1, at: shop.now + at });
   const ticket = { event: 'match', sale: '4.1' };
-  shop.reserves.alarms.push(
-    { at: shop.now, note: { kind: 'admitted_twice', ...ticket, number: 3, scan: scan(-9), otherScan: scan(-1) } },
-    { at: shop.now, note: { kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) } },
-    { at: shop.now, note: { kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) } },
-  );
+  shop.reserves.raiseAlarm({ kind: 'admitted_twice', ...ticket, number: 3, scan: scan(-9), otherScan: scan(-1) }, shop.now);
+  shop.reserves.raiseAlarm({ kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) }, shop.now);
+  shop.reserves.raiseAlarm({ kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) }, shop.now);
   expect(listReserveAlarms(shop, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
 });
 
@@ -199,10 +197,7 @@ it('shows an alarm for a day of true time, whether it was raised before a clock 
   const { shop } = new TestBoxOffice();
   const start = shop.now;
   const raise = (number: number) =>
-    shop.reserves.alarms.push({
-      at: shop.now,
-      note: { kind: 'admitted_invalid', event: 'match', sale: '4.1', number, scan: { kiosk: 1, at: 0 } },
-    });
+    shop.reserves.raiseAlarm({ kind: 'admitted_invalid', event: 'match', sale: '4.1', number, scan: { kiosk: 1, at: 0 } }, shop.now);
   raise(1);
   setTime(shop, start + 365 * DAY_MS);
   raise(2);

@@ -7,7 +7,7 @@ const SIGNERS = 'main/core/tickets/site/signers.ts';
 export const MERGE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'refuses a code that the lost log has replaced',
-    patches: [patch('main/core/tickets/gate/commands/merge.ts', ', handedIn: true', '')],
+    patches: [patch('main/core/tickets/sales/commands/merge.ts', ', handedIn: true', '')],
     scenario: (scenarios) => scenarios.mergeFacts(),
     caughtBy: /must stay valid with its old signer/,
   },

@@ -30,6 +30,7 @@ const RESERVES = 'main/core/tickets/reserves/reserves.ts';
 const ROSTER = 'main/core/tickets/site/roster.ts';
 const SALES = 'main/core/tickets/sales/sales.ts';
 const SHOP_STATE = 'main/core/tickets/shopState.ts';
+const SITE = 'main/core/tickets/site/state.ts';
 
 const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
 /** Matches the errors raised when the product and the model disagree about which tickets are on hold, and so about how many are left. */
@@ -267,7 +268,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives out the ids of lost sales again',
-    patches: [patch(SHOP_STATE, 'this.logTags.add(slot, value.tag);', '')],
+    patches: [patch(SITE, 'this.logTags.add(slot, tag);', '')],
     scenario: (scenarios) => scenarios.sellAfterRecovery(),
     caughtBy: /buy should succeed.*"sale":"\d+\.1\.r/,
   },
@@ -432,7 +433,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets any kiosk print originals and cancel',
-    patches: [patch(SHOP_STATE, 'const members = own ?', 'const members = false ?')],
+    patches: [patch('main/core/tickets/sales/queries.ts', 'const members = own ?', 'const members = false ?')],
     caughtBy: /model: (print|cancel)/,
   },
   {
@@ -443,7 +444,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lists no conflicts between gates',
-    patches: [patch(ADMIT, 'reserves.alarms.push({ note, at: now });', '')],
+    patches: [patch(ADMIT, 'reserves.raiseAlarm(note, now);', '')],
     caughtBy: /conflicts listed/,
   },
   {
@@ -578,7 +579,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives the vote back to an incarnation that was replaced',
-    patches: [patch(SHOP_STATE, 'return holders.at(-1)', 'return false && holders.at(-1)')],
+    patches: [patch(SITE, 'return holders.at(-1)', 'return false && holders.at(-1)')],
     scenario: ({ returnReplacedVoter }) => returnReplacedVoter(1),
     caughtBy: /the replaced incarnation votes/,
   },

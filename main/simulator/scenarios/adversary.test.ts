@@ -150,7 +150,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const attack = open();
     const shop = new ShopState(attack.kiosk.shop.snapshot());
     shop.apply(shop.applied + 1, { kind: 'no-op' });
-    Object.assign(shop, { version: 1_000 });
+    shop.site.raiseVersion(1_000);
     attack.giveSnapshot(shop);
     expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
     expect(attack.kiosk.shop.applied).toBe(shop.applied - 1);
@@ -326,7 +326,7 @@ it('a member that uses up the epochs leaves a site that can still revoke keys, a
         hasLeader: true,
         wantsResponse: false,
       });
-    kiosk.shop.epochs = epochs;
+    kiosk.shop.site.epochs = epochs;
   }
   const refusal = { ok: false, said: { code: 'too_many_changes' } };
   execute(site, 1, { op: 'stolen', kiosks: [4] });
@@ -486,7 +486,7 @@ it('a kiosk refuses a snapshot that has another kiosk without another epoch, eve
   const body = { op: 'enrol', ...fakeEnrolment(99, 'own', 3) } as const;
   state.apply(state.applied + 1, toBatch({ ...body, requestId: FORGED, kiosk: 3, clerk: 'operator', issued: state.applied, at: 0 }));
   expect(state.roster.get(99)).toBeDefined();
-  state.epochs = [];
+  state.site.epochs = [];
   expect(exposeParts(engine!).peers.acceptsSnapshot(state, 3)).toBe(false);
 });
 

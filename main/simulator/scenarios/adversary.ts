@@ -240,7 +240,7 @@ export function offerSnapshotWithoutRevocation(
 ): boolean {
   const attack = meetThief(key);
   const shop = new ShopState(attack.site.kiosk(1).shop.snapshot());
-  Object.assign(shop, { membership: [...attack.kiosk.shop.memberships], epochs: alterEpochs(shop.epochs) });
+  Object.assign(shop.site, { memberships: [...attack.kiosk.shop.memberships], epochs: alterEpochs(shop.epochs) });
   Object.assign(shop.roster, { current: structuredClone(attack.kiosk.shop.roster.state()) });
   shop.apply(shop.applied + 1, toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), issued: shop.applied }));
   const { applied } = attack.kiosk.shop;

@@ -1,3 +1,4 @@
+import type { Slot } from '../../../../shared/ballot';
 import type { EventState, Hold } from '../../../../shared/domain/events/events';
 import { type EventTimes, getSalesEndTime, isOver, moveTime, sortByDate } from '../../../../shared/domain/events/eventTimes';
 import type { HeldBackReserve } from '../../../../shared/domain/reserves/reserves';
@@ -224,6 +225,38 @@ export class Pool {
   /** Counts `n` tickets that were sold for `price` cents each. If `n` is negative, they were refunded or cancelled. */
   addPaid(n: number, price: number): void {
     if (price > 0) this.paid = { tickets: this.paid.tickets + n, cents: this.paid.cents + n * price };
+  }
+
+  /** Adds `n`, which may be negative, to the tickets that are held back. It moves no number. */
+  addHeldBack(n: number): void {
+    this.heldBack += n;
+  }
+
+  /** Adds `n`, which may be negative, to the tickets that are lent. It moves no number. */
+  addLent(n: number): void {
+    this.lent += n;
+  }
+
+  /** Adds `n`, which may be negative, to the places of the guest lists. */
+  addListPlaces(n: number): void {
+    this.listPlaces += n;
+  }
+
+  /** Counts a scan that has changed the number of people inside by `change`. */
+  countScan(change: number): void {
+    this.insideCount += change;
+    this.hasScans = true;
+  }
+
+  /** Starts a new round of scans, in which nobody is inside yet. `at` is the log's time. */
+  revalidate(slot: Slot, at: number): void {
+    this.insideCount = 0;
+    this.revalidation = { slot, at, round: (this.revalidation?.round ?? 0) + 1 };
+  }
+
+  /** Notes the numbers of a sale that no kiosk can make; see `impossibleNumbers`. */
+  markImpossible(numbers: readonly number[]): void {
+    for (const number of numbers) this.impossibleNumbers.add(number);
   }
 
   /** When sales will end automatically, in ms since 1970. Null if the event is not on sale or no end is scheduled. */
@@ -629,6 +662,12 @@ export class Inventory {
 
   get(id: string): Pool | undefined {
     return this.byId.get(id);
+  }
+
+  /** Returns an event's index in `pools`, or undefined if the event is unknown. Rows of sales refer to events by this index. */
+  findIndex(id: string): number | undefined {
+    const index = this.pools.findIndex(({ spec }) => spec.id === id);
+    return index === -1 ? undefined : index;
   }
 
   get ids(): readonly string[] {

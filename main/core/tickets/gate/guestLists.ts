@@ -1,4 +1,5 @@
 import { LIST_EXPIRY_MS } from '../../../../shared/constants';
+import type { EventList } from '../../../../shared/domain/events/events';
 import { isOver } from '../../../../shared/domain/events/eventTimes';
 import { listEventIds } from '../../../../shared/domain/gate/listEvents';
 import { type GuestList, LIST_DIGEST_LENGTH } from '../../../../shared/domain/gate/lists';
@@ -62,6 +63,14 @@ export class GuestLists {
   /** Returns the list with this name that is not erased. Case does not matter. */
   findByName(name: string): GuestList | undefined {
     return this.current.find((list) => toLowerCase(list.name) === toLowerCase(name));
+  }
+
+  /** Returns the lists of each event that has any, with that event's figures. */
+  groupByEvent(): ReadonlyMap<string, EventList[]> {
+    const byEvent = new Map<string, EventList[]>();
+    for (const { id, name, events } of this.lists)
+      for (const { event, count, places } of events) byEvent.set(event, [...(byEvent.get(event) ?? []), { id, name, count, places }]);
+    return byEvent;
   }
 
   /** Adds a list, or replaces the one with its id. */

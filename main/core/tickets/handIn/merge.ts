@@ -1,12 +1,13 @@
 import type { Slot } from '../../../../shared/ballot';
 import type { MergeCommand } from '../../../../shared/commands/handIn/merge.format';
-import { MAX_PACKAGES } from '../../../../shared/constants';
-import type { Fact, FactOf } from '../../../../shared/domain/handIn/facts';
-import { clerk } from '../clerks/commands/clerk';
-import { mergeEventFact } from '../events/commands/merge';
-import { mergeListFact, mergeReplacement, mergeVisit, recountLists } from '../gate/commands/merge';
+import type { Fact } from '../../../../shared/domain/handIn/facts';
+import { mergeClerk } from '../clerks/commands/merge';
+import { mergeEventFact, mergePackage } from '../events/commands/merge';
+import { mergeListFact, mergeVisit, recountLists } from '../gate/commands/merge';
 import type { CommandHandler, State } from '../handler';
 import { mergeDrawerFact } from '../money/commands/merge';
+import { mergeReplacement } from '../sales/commands/merge';
+import { mergeVenue } from '../site/commands/merge';
 
 /**
  * Sets facts to the values that another log has. The kiosk has compared the logs, so this checks only what keeps the state sound. Holds and
@@ -27,8 +28,7 @@ export const merge: CommandHandler<MergeCommand> = {
 function mergeFact(state: State, fact: Fact, command: MergeCommand, slot: Slot): boolean {
   switch (fact.kind) {
     case 'venue':
-      state.venueSettings = { ...state.venueSettings!, ...fact.value };
-      return true;
+      return mergeVenue(state, fact);
     case 'package':
       return mergePackage(state, fact);
     case 'clerk':
@@ -56,22 +56,4 @@ function mergeFact(state: State, fact: Fact, command: MergeCommand, slot: Slot):
     default:
       return mergeEventFact(state, fact, command.facts);
   }
-}
-
-function mergePackage({ packages, inventory }: State, { package: id, value }: FactOf<'package'>): boolean {
-  if (value === null) packages.delete(id);
-  else if (value.events?.some((event) => inventory.get(event) === undefined) || (!packages.has(id) && packages.size >= MAX_PACKAGES))
-    return false;
-  else packages.set(id, { id, ...value });
-  return true;
-}
-
-/** Takes all of a command's facts about one clerk at once, because the rules for managers span them. Repeating it changes nothing. */
-function mergeClerk(state: State, target: string, { facts, from: _, ...base }: MergeCommand, slot: Slot): boolean {
-  const find = <Kind extends 'clerk' | 'permissions' | 'pin' | 'disabled'>(kind: Kind) =>
-    facts.find((fact): fact is FactOf<Kind> => fact.kind === kind && 'clerk' in fact && fact.clerk === target);
-  const [name, permissions, pin, disabled] = [find('clerk')?.value, find('permissions')?.value, find('pin')?.value, find('disabled')];
-  const run = (action: Parameters<typeof clerk.apply>[1]['action']) => clerk.apply(state, { ...base, op: 'clerk', action }, slot, 1).ok;
-  if (!state.clerks.has(target) && !(name && permissions && pin && run({ kind: 'add', target, name, permissions, pin }))) return false;
-  return run({ kind: 'change', target, name, permissions, pin, active: disabled && disabled.value === null });
 }

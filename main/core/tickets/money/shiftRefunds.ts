@@ -61,7 +61,11 @@ function dropForeignRefunds(state: State, shift: ShiftView, refunds: readonly Re
 }
 
 /** Returns what a recorded refund of a sale has booked. */
-export function toBookedRefund({ reversals, venueSettings }: State, sale: Sale, { ticketIndexes, clerk }: Reversal): Transaction {
+export function toBookedRefund(
+  { reversals, venueSettings }: Pick<State, 'reversals' | 'venueSettings'>,
+  sale: Sale,
+  { ticketIndexes, clerk }: Reversal,
+): Transaction {
   // How a refund is paid depends on those before it.
   const order = reversals.findBySale(sale.row).flatMap((reversal) => reversal.ticketIndexes);
   const earlier = order.slice(0, order.indexOf(ticketIndexes[0]!));

@@ -11,11 +11,20 @@ type Item = HeldBackReserve['items'][number];
  * ranges. This class keeps each pool's `heldBack` count up to date.
  */
 export class HeldBack {
-  /** @param all oldest first */
   constructor(
     private readonly inventory: Inventory,
-    readonly all: HeldBackReserve[],
+    private readonly reserves: HeldBackReserve[],
   ) {}
+
+  /** Oldest first. */
+  get all(): readonly HeldBackReserve[] {
+    return this.reserves;
+  }
+
+  /** Records what a recovery has held back. The pools have counted it already. */
+  open(reserve: HeldBackReserve): void {
+    this.reserves.push(reserve);
+  }
 
   get(id: string): HeldBackReserve | undefined {
     return this.all.find((reserve) => reserve.id === id);
@@ -40,7 +49,7 @@ export class HeldBack {
     const item = findItem(reserve, event)!;
     insertRange(item.ranges, [number, 1]);
     item.first = Math.min(item.first, number);
-    this.inventory.get(event)!.heldBack += 1;
+    this.inventory.get(event)!.addHeldBack(1);
   }
 
   /** Returns the newest reserve whose write-off could free a number, if that were held back. */
@@ -53,7 +62,7 @@ export class HeldBack {
     const pool = this.inventory.get(event)!;
     if (!pool.takeIfFree(number)) return;
     const reserve = this.findReaching(event, number);
-    if (reserve === undefined) pool.heldBack += 1;
+    if (reserve === undefined) pool.addHeldBack(1);
     else this.adopt(reserve, event, number);
   }
 
@@ -62,7 +71,7 @@ export class HeldBack {
     const reserve = this.find(event, number);
     if (reserve === undefined) return false;
     removeRange(findItem(reserve, event)!.ranges, number, number);
-    this.inventory.get(event)!.heldBack -= 1;
+    this.inventory.get(event)!.addHeldBack(-1);
     return true;
   }
 
@@ -84,7 +93,7 @@ export class HeldBack {
     item.reach = kept;
     const pool = this.inventory.get(item.event)!;
     pool.releaseRanges(freed);
-    pool.heldBack -= countNumbers(freed);
+    pool.addHeldBack(-countNumbers(freed));
     return countNumbers(subtractRanges(freed, pool.withheld.numbers));
   }
 

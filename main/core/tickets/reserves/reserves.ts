@@ -3,7 +3,13 @@ import type { LendCommand } from '../../../../shared/commands/reserves/lend.form
 import { MAX_RESERVE_TOTAL } from '../../../../shared/constants';
 import { sortByDate } from '../../../../shared/domain/events/eventTimes';
 import { joinId, splitId } from '../../../../shared/domain/ids';
-import type { HeldBackReserve, Reserve, ReservesState, TicketNumbers } from '../../../../shared/domain/reserves/reserves';
+import type {
+  HeldBackReserve,
+  ReconciliationNote,
+  Reserve,
+  ReservesState,
+  TicketNumbers,
+} from '../../../../shared/domain/reserves/reserves';
 import type { Inventory, Pool } from '../events/pool';
 import { HeldBack } from './heldBack';
 
@@ -20,6 +26,7 @@ const KEPT_ALARMS = 200;
 const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
 
 type Item = Reserve['items'][number];
+type Alarm = ReservesState['alarms'][number];
 
 /** Returns the id of a reserve's nth sale, counting from 1. For example, the first sale of reserve 12.3 is 12.3001. */
 export function formatOfflineSaleId(reserve: string, nth: number): string {
@@ -73,8 +80,19 @@ export class Reserves {
     return this.all.filter(({ state }) => state === 'open');
   }
 
-  get alarms(): ReservesState['alarms'] {
+  get alarms(): readonly Alarm[] {
     return this.current.alarms;
+  }
+
+  /** Raises an alarm for the managers. `now` is the log's time. */
+  raiseAlarm(note: ReconciliationNote, now: number): void {
+    this.current.alarms.push({ note, at: now });
+  }
+
+  /** Removes the newest alarm whose note matches, if there is one. */
+  withdrawAlarm(matches: (note: ReconciliationNote) => boolean): void {
+    const index = this.alarms.findLastIndex(({ note }) => matches(note));
+    if (index !== -1) this.current.alarms.splice(index, 1);
   }
 
   /** Moves from the log's time `before` to `now`, which may be earlier. */
@@ -92,7 +110,7 @@ export class Reserves {
    * Reports whether an alarm was raised within ALARM_DURATION_MS before `now`, the log's time. An alarm that is dated in the future counts
    * from when the time was set back.
    */
-  isRecent({ at }: ReservesState['alarms'][number], now: number): boolean {
+  isRecent({ at }: Alarm, now: number): boolean {
     return now - (at <= now ? at : (this.current.setBackTo ?? now)) < ALARM_DURATION_MS;
   }
 
@@ -233,8 +251,8 @@ export class Reserves {
       const tickets = this.removeNumbers(reserve, item, (number) => isUnsold(event, number));
       pool.release(tickets);
       if (reserve.state === 'open') {
-        pool.lent -= item.tickets.length;
-        pool.heldBack += item.tickets.length;
+        pool.addLent(-item.tickets.length);
+        pool.addHeldBack(item.tickets.length);
       }
       return { event, tickets: tickets.filter((number) => !pool.withheld.has(number)) };
     });
@@ -243,11 +261,19 @@ export class Reserves {
     return freed.filter(({ tickets }) => tickets.length > 0);
   }
 
+  /** Takes the reserves of stolen kiosks off sale, and returns their ids. */
+  endStolen(kiosks: readonly KioskId[]): string[] {
+    const stolen = this.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
+    for (const reserve of stolen) this.end(reserve, 'stolen', () => false);
+    return stolen.map(({ id }) => id);
+  }
+
   private removeNumbers({ state }: Reserve, item: Item, shouldRemove: (number: number) => boolean): number[] {
     const removed = item.tickets.filter(shouldRemove);
     // Replace the array instead of changing it, because the results of earlier commands still refer to it.
     item.tickets = item.tickets.filter((number) => !shouldRemove(number));
-    this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= removed.length;
+    if (state === 'open') this.pool(item.event).addLent(-removed.length);
+    else this.pool(item.event).addHeldBack(-removed.length);
     return removed;
   }
 

@@ -210,8 +210,7 @@ export class Sales {
     this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
     this.firstIdsOfOffline.add(toFirstId(formatSaleId(sale)));
-    if (!isPossibleSale({ items: toSoldItems(sale) }))
-      for (const { pool, tickets } of sale.items) for (const number of tickets) pool.impossibleNumbers.add(number);
+    if (!isPossibleSale({ items: toSoldItems(sale) })) for (const { pool, tickets } of sale.items) pool.markImpossible(tickets);
     const id = toTicketSaleId(formatSaleId(sale), sale.secret);
     if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
   }

@@ -103,7 +103,7 @@ it('starts no epoch at a command that only repeats what the log has, because eve
 
 it('keeps the last epochs for revocations', () => {
   const { office, enrol, steal, apply, handIn, listStates } = openSite();
-  office.shop.epochs = new Array(FREE_EPOCHS - 1).fill(office.shop.epochs.at(-1));
+  office.shop.site.epochs = new Array(FREE_EPOCHS - 1).fill(office.shop.epochs.at(-1));
   expect([enrol(4), enrol(5)]).toMatchObject([{ ok: true }, refusal('too_many_changes')]);
   expect([steal([3]), apply('retire', 4), handIn(fakeKey(6))]).toMatchObject(Array(3).fill({ ok: true }));
   expect(listStates()).toBe('1 known, 2 known, 3 stolen, 4 retired');

@@ -11,7 +11,7 @@ export const clerk: CommandHandler<ClerkCommand> = {
   fingerprint: ({ action }) => [{ ...action, pin: action.pin !== undefined }],
 
   apply(state, { action, resetCodeHash }, slot) {
-    const { clerks } = state;
+    const { clerks, staff } = state;
     const { target } = action;
     const refusal = resetCodeHash === undefined ? null : checkResetCode(state, resetCodeHash, target);
     if (refusal !== null) return refusal;
@@ -23,7 +23,7 @@ export const clerk: CommandHandler<ClerkCommand> = {
       if (before !== undefined) return refuse('clerk', 'not_allowed', 'clerk_exists', target);
       if (clerks.size >= MAX_CLERKS) return refuse('clerk', 'not_allowed', 'clerks_full', MAX_CLERKS);
       if (pin.isTrivial && hasManagerPermission(action)) return refuse('clerk', 'not_allowed', 'trivial_pin');
-      clerks.set(target, { id: target, name, permissions, active: true, pin });
+      staff.setClerk({ id: target, name, permissions, active: true, pin });
       return { ok: true, op: 'clerk', clerk: target, slot };
     }
     if (before === undefined) return refuse('clerk', 'unknown_clerk', 'unknown_clerk', target);
@@ -40,8 +40,8 @@ export const clerk: CommandHandler<ClerkCommand> = {
       return action.pin === undefined
         ? refuse('clerk', 'not_allowed', 'trivial_old_pin', after.name)
         : refuse('clerk', 'not_allowed', 'trivial_pin');
-    clerks.set(target, after);
-    if (resetCodeHash !== undefined) state.resetCodeHash = null;
+    staff.setClerk(after);
+    if (resetCodeHash !== undefined) staff.setResetCode(null);
     return { ok: true, op: 'clerk', clerk: target, slot };
   },
 };
@@ -51,9 +51,10 @@ export const resetCode: CommandHandler<ResetCodeCommand> = {
 
   apply(state, { hash }, slot) {
     const { roster, members } = state;
-    // A thief's last commands may follow the entry that bars him, and a member can send them in any name.
+    // Refuse while a stolen kiosk is still a member. A thief's last commands may follow the entry that bars him, and a member can send
+    // them in any name.
     if (members.some(({ node }) => roster.isStolen(node))) return refuse('reset-code', 'not_allowed', 'change_pending');
-    state.resetCodeHash = hash;
+    state.staff.setResetCode(hash);
     return { ok: true, op: 'reset-code', slot };
   },
 };

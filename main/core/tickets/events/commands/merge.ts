@@ -1,5 +1,5 @@
-/** The part of `merge` about events, their prices and their holds. */
-import { MAX_EVENTS } from '../../../../../shared/constants';
+/** The part of `merge` about events, their prices, their holds and packages. */
+import { MAX_EVENTS, MAX_PACKAGES } from '../../../../../shared/constants';
 import type { Fact, FactOf } from '../../../../../shared/domain/handIn/facts';
 import { MAX_CATEGORIES } from '../../../../../shared/domain/site/site';
 import { countNumbers, expandRange } from '../../collections/ranges';
@@ -34,7 +34,7 @@ export function mergeEventFact(state: State, fact: EventFact, facts: readonly Fa
       return true;
     case 'times': {
       const { postponed, starts, allDay, ends = null, salesEnd = null } = fact.value;
-      // A start that is given to `setTimes` would move the holds, which are facts of their own.
+      // Set the start directly, because `setTimes` would move the holds, which are facts of their own.
       pool.spec = { ...pool.spec, starts, allDay };
       pool.setTimes({ ends, salesEnd });
       pool.isPostponed = postponed && !pool.isCancelled;
@@ -99,5 +99,13 @@ function mergeHold({ inventory }: State, pool: Pool, { hold: id, value }: FactOf
   if (pool.isCancelled || (own === null && pool.holds.all.length >= MAX_HOLDS)) return false;
   pool.holds.lapsed = pool.holds.lapsed.filter((lapsed) => lapsed.id !== id);
   pool.holds.add({ id, ...value });
+  return true;
+}
+
+export function mergePackage({ packages, inventory }: State, { package: id, value }: FactOf<'package'>): boolean {
+  if (value === null) packages.delete(id);
+  else if (value.events?.some((event) => inventory.get(event) === undefined) || (!packages.has(id) && packages.size >= MAX_PACKAGES))
+    return false;
+  else packages.set(id, { id, ...value });
   return true;
 }

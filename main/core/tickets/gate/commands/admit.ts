@@ -157,8 +157,7 @@ export function acceptScan(state: State, ticket: FoundTicket, command: AdmitComm
 export function recordScan(state: State, pool: Pool, ticket: TicketId, scan: RecordedScan): void {
   const scans = state.scans.list(ticket);
   state.scans.add(ticket, scan);
-  pool.insideCount += countInside([...scans, scan]) - countInside(scans);
-  pool.hasScans = true;
+  pool.countScan(countInside([...scans, scan]) - countInside(scans));
 }
 
 export function toRecordedScan(command: AdmitCommand, slot: Slot, knownSlot: Slot | null): RecordedScan {
@@ -207,8 +206,7 @@ export function revalidateTickets(state: State, pool: Pool, slot: Slot): void {
     }
   const unreportedKeys = admissions.listKeys(deriveUnreportedKey(state, id, 1).sale, deriveUnreportedKey(state, id, MAX_CAPACITY).sale);
   for (const key of unreportedKeys.filter(({ ticketIndex }) => ticketIndex === 0)) admissions.move(key, toProofKey(key));
-  pool.insideCount = 0;
-  pool.revalidation = { slot, at: now, round: (pool.revalidation?.round ?? 0) + 1 };
+  pool.revalidate(slot, now);
 }
 
 /** Reports whether an offline gate made a scan before the event's tickets were made valid again. Such a scan must not use a ticket up. */
@@ -339,17 +337,16 @@ function raiseAlarm({ reserves, now }: State, { sale, list, event, number }: Adm
   const fields = { ...(list === undefined ? { sale } : { list }), event, number, scan: toNote(entry) };
   const note: ReconciliationNote =
     other === undefined ? { kind: 'admitted_invalid', ...fields } : { kind: 'admitted_twice', ...fields, otherScan: toNote(other) };
-  reserves.alarms.push({ note, at: now });
+  reserves.raiseAlarm(note, now);
 }
 
 /** Removes the last alarm about this ticket that names all of these entries, if there is one. */
-function withdrawAlarm({ reserves: { alarms } }: State, ticket: AdmitCommand, entries: readonly RecordedScan[]): void {
-  const index = alarms.findLastIndex(({ note }) => {
+function withdrawAlarm({ reserves }: State, ticket: AdmitCommand, entries: readonly RecordedScan[]): void {
+  reserves.withdrawAlarm((note) => {
     if (!('scan' in note) || (['sale', 'list', 'event', 'number'] as const).some((key) => note[key] !== ticket[key])) return false;
     const named = 'otherScan' in note ? [note.scan, note.otherScan] : [note.scan];
     return entries.every((entry) => named.some(({ kiosk, at }) => kiosk === entry.kiosk && at === entry.at));
   });
-  if (index !== -1) alarms.splice(index, 1);
 }
 
 /** Looks up a code of a guest list. The gate has found its number by its digest, which the log can't check. */

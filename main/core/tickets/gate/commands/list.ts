@@ -169,7 +169,7 @@ export function listUsedNumbers(state: State, list: string, event: string, numbe
 export function addListPlace({ lists }: State, pool: Pool, id: string): void {
   const current = lists.get(id)!;
   if (!current.takesPlaces) return;
-  pool.listPlaces += 1;
+  pool.addListPlaces(1);
   const events = current.events.map((old) => (old.event === pool.spec.id ? { ...old, places: old.places + 1 } : old));
   lists.set({ ...current, events });
 }
@@ -215,5 +215,5 @@ function checkPlaces(state: State, command: Pick<ListCommand, 'op' | 'without'>,
 }
 
 function takePlaces(state: State, current: GuestList, events: readonly ListEvent[]): void {
-  for (const { pool, n } of listDemands(state, current, events)) pool.listPlaces += n;
+  for (const { pool, n } of listDemands(state, current, events)) pool.addListPlaces(n);
 }

@@ -1,10 +1,9 @@
-/** The part of `merge` about what a gate decides by: guest lists, scans and replaced codes. */
+/** The part of `merge` about what a gate decides by: guest lists and scans. */
 import type { Slot } from '../../../../../shared/ballot';
 import type { GateAction } from '../../../../../shared/commands/gate/admit.format';
 import type { MergeCommand } from '../../../../../shared/commands/handIn/merge.format';
 import type { Fact, FactOf } from '../../../../../shared/domain/handIn/facts';
 import type { State } from '../../handler';
-import { listSecrets } from '../../sales/sales';
 import { listEventIds } from '../guestLists';
 import { findLastEntry, identifyTicket, orderValidScans } from '../scans';
 import { deriveUnreportedKey, recordScan } from './admit';
@@ -94,16 +93,5 @@ export function mergeVisit(state: State, fact: FactOf<'visit' | 'guest'>, slot: 
   const entry = findLastEntry(state.scans.list(id));
   // A refund of another sale may rely on a mark that no scan of this code has made.
   if (entry !== null || last !== undefined) admissions.set(key, entry);
-  return true;
-}
-
-export function mergeReplacement({ sales }: State, fact: FactOf<'replacement'>, slot: Slot): boolean {
-  const { ticketIndex, newSecret: secret } = fact;
-  const sale = sales.findReported(fact);
-  if (sale === null || ticketIndex >= sale.returned.length) return false;
-  if (listSecrets(sale, ticketIndex).includes(secret)) return true;
-  sales.replace(sale, { ticketIndex, secret, slot, ...fact.value, handedIn: true });
-  // The customer has the new ticket already. `sale` still knows whether it was refunded, which `replace` has cleared.
-  sales.confirm({ ...sale, claims: sales.read(sale.row).claims }, ticketIndex);
   return true;
 }

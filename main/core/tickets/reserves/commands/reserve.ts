@@ -175,7 +175,7 @@ function recordOfflineSale(
   const unknownItem = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
   if (unknownItem !== undefined) {
     const note: ReconciliationNote = { kind: 'event_lost', sale: offlineSale.sale, event: unknownItem.event };
-    if (!reserves.alarms.some((alarm) => alarm.note.sale === offlineSale.sale)) reserves.alarms.push({ note, at: state.now });
+    if (!reserves.alarms.some((alarm) => alarm.note.sale === offlineSale.sale)) reserves.raiseAlarm(note, state.now);
     return { sales: [], notes: [note] };
   }
 
@@ -228,7 +228,7 @@ function recordOfflineSale(
   }
   shifts.addSale(shift, toTransaction(sale, state.venueSettings!.currency));
   notes.push(...describeChanges(state, sale));
-  for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
+  for (const note of notes) if (ALARM_KINDS.has(note.kind)) reserves.raiseAlarm(note, state.now);
   return { sales: [{ sale: recordedId, requestId: offlineSale.requestId, items: toSoldItems(sale), total }], notes };
 }
 
@@ -284,7 +284,7 @@ function markNumberSold(state: State, source: Reserve | undefined, pool: Pool, n
   // What a member has sold from its reserve is not the sale in doubt, whose customer may still turn up.
   const isOtherSale = () => source?.state === 'open' && listEventNumbers(source, pool.spec.id).includes(number);
   if (pool.withheld.isNamed(number) && !isOtherSale() && pool.withheld.onSaleArrived(number)) {
-    pool.heldBack -= 1;
+    pool.addHeldBack(-1);
     return null;
   }
   if (reserves.removeSoldNumber(pool.spec.id, number) || pool.takeIfFree(number)) return null;
@@ -298,7 +298,7 @@ function markNumberSold(state: State, source: Reserve | undefined, pool: Pool, n
     return null;
   };
   const other = findOther();
-  if (other === null) pool.heldBack -= 1;
+  if (other === null) pool.addHeldBack(-1);
   else pool.markSoldTwice(number);
   return other;
 }

@@ -87,7 +87,7 @@ export function recordHistory(
     if (conflict === null) admissions.set({ sale: row, ticketIndex }, admission);
     else {
       notes.push(conflict);
-      reserves.alarms.push({ note: conflict, at: state.now });
+      reserves.raiseAlarm(conflict, state.now);
     }
     const scan = { ...entry, isValid: conflict === null };
     recordScan(state, pool, id, { ...scan, ...(byCount && { byCount: true }) });

@@ -43,17 +43,10 @@ export const stolen: CommandHandler<StolenCommand> = {
     if (refusal !== null) return refusal;
     const { keys } = state.roster;
     for (const kiosk of kiosks) state.roster.revoke(kiosk, 'stolen', slot);
-    if (state.roster.keys !== keys) state.resetCodeHash = null;
-    return { ok: true, op: 'stolen', reserves: withholdStolenReserves(state, kiosks), slot };
+    if (state.roster.keys !== keys) state.staff.setResetCode(null);
+    return { ok: true, op: 'stolen', reserves: state.reserves.endStolen(kiosks), slot };
   },
 };
-
-/** Withholds the reserves of stolen kiosks from sale, and returns their ids. */
-export function withholdStolenReserves({ reserves }: State, kiosks: readonly KioskId[]): string[] {
-  const stolenReserves = reserves.all.filter((reserve) => kiosks.includes(reserve.kiosk) && reserve.state !== 'stolen');
-  for (const reserve of stolenReserves) reserves.end(reserve, 'stolen', () => false);
-  return stolenReserves.map(({ id }) => id);
-}
 
 /** Returns a refusal if the log can't take this report. It must keep a member that is not stolen, or nobody could remove the others. */
 export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {

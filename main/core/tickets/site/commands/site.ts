@@ -7,12 +7,7 @@ export const site: CommandHandler<SiteCommand> = {
 
   apply(state, { place, timeZone, region }, slot) {
     const before = state.venueSettings!;
-    state.venueSettings = {
-      ...before,
-      place: place ?? before.place,
-      timeZone: timeZone ?? before.timeZone,
-      region: region ?? before.region,
-    };
+    state.site.changeVenue({ place: place ?? before.place, timeZone: timeZone ?? before.timeZone, region: region ?? before.region });
     return { ok: true, op: 'site', slot };
   },
 };

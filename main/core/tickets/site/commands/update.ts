@@ -24,15 +24,15 @@ export const update: CommandHandler<UpdateCommand> = {
       case 'take-turn': {
         const canBeSpared = members.length >= MEMBERS_MIN && members.some(({ node }) => node === kiosk);
         if (!canBeSpared || turn !== undefined || action.package === rest.failedPackage) return refuse('update', 'not_allowed', 'no_turn');
-        state.updates = { ...rest, turn: { kiosk, package: action.package, slot, at: now } };
+        state.site.setUpdates({ ...rest, turn: { kiosk, package: action.package, slot, at: now } });
         break;
       }
       case 'end-turn':
         if (turn?.kiosk !== kiosk || turn.slot !== action.turn) return refuse('update', 'not_allowed', 'no_turn');
-        state.updates = isOverdue(turn, now) ? { ...rest, failedPackage: turn.package } : rest;
+        state.site.setUpdates(isOverdue(turn, now) ? { ...rest, failedPackage: turn.package } : rest);
         break;
       case 'finish':
-        state.updates = { ...updates, finished: { version: action.version, at: now } };
+        state.site.setUpdates({ ...updates, finished: { version: action.version, at: now } });
     }
     return { ok: true, op: 'update', slot };
   },

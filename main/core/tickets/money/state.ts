@@ -1,0 +1,38 @@
+import type { State } from '../handler';
+import type { Saved, SnapshotHeader, Tables } from '../snapshotHeader';
+import { toBookedRefund } from './shiftRefunds';
+import { Shifts, toTransaction } from './shifts';
+
+export interface MoneyState {
+  readonly shifts: Shifts;
+}
+
+/** Restores the shifts. It works out from the reversals what each has lost since it was closed, because no snapshot has that. */
+export function restoreMoney(
+  { openShifts, lastShift, reportedSince, corrections, recounts }: SnapshotHeader,
+  tables: Tables,
+  state: Pick<State, 'sales' | 'reversals' | 'venueSettings'>,
+): MoneyState {
+  const { sales, reversals, venueSettings } = state;
+  const shifts = new Shifts(openShifts, lastShift, tables.shifts, new Map(reportedSince), corrections, recounts);
+  for (const row of reversals.listCancelledAfterClose()) {
+    const sale = sales.read(row);
+    shifts.subtractSale(sale.shift, toTransaction(sale, venueSettings!.currency));
+  }
+  for (const refund of reversals.unpaid.filter(({ afterClose }) => afterClose)) {
+    const sale = sales.read(refund.sale);
+    shifts.addUnpaid(sale.shift, toBookedRefund(state, sale, refund));
+  }
+  return { shifts };
+}
+
+export function saveMoney({ shifts }: MoneyState): Saved<'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'reportedSince'> {
+  const { openShifts, lastShiftNumber, corrections, recounts, reportedSince } = shifts;
+  return {
+    openShifts,
+    lastShift: lastShiftNumber,
+    corrections: corrections.length === 0 ? undefined : corrections,
+    recounts: recounts.length === 0 ? undefined : recounts,
+    reportedSince: reportedSince.size === 0 ? undefined : [...reportedSince],
+  };
+}
