@@ -159,7 +159,7 @@ export class SimulatedKiosk {
 
   /** The state of the application. While the kiosk is down, it is the state at the time of the crash. */
   get shop(): ShopState {
-    if (this.engine !== null) this.application = this.engine.shop;
+    if (this.engine !== null) this.application = this.engine.shop as ShopState;
     return this.application;
   }
 

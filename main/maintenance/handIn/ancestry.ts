@@ -6,7 +6,7 @@ import type { MergeCommand } from '../../../shared/commands/handIn/merge.format'
 import type { CommandResult } from '../../../shared/commands/results.format';
 import { type Fact, identifyFact } from '../../../shared/domain/handIn/facts';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
-import { ShopState } from '../../core/tickets';
+import { type ShopReader, ShopState } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
 import { type Facts, indexFacts, listFacts } from './facts';
 import type { HandedInLog } from './handIn';
@@ -52,7 +52,7 @@ export interface Ancestry {
 }
 
 /** Returns `behind` if the site has every entry of that log, and null if either history lacks what is needed. */
-export async function findAncestry(log: HandedInLog, shop: ShopState, history: SiteHistory): Promise<Ancestry | 'behind' | null> {
+export async function findAncestry(log: HandedInLog, shop: ShopReader, history: SiteHistory): Promise<Ancestry | 'behind' | null> {
   const { applied } = shop;
   const readHash = async (slot: Slot) => shortenHash(shop.findHash(slot) ?? (await history.readHash(slot)) ?? '');
   if (log.slot <= applied && (await readHash(log.slot)) === log.hash) return 'behind';

@@ -24,6 +24,7 @@ import {
   listReserveNumbers,
   listUnreportedAdmissions,
   type Sale,
+  type ShopReader,
   ShopState,
   toReserveItem,
   toTicketSaleId,
@@ -123,7 +124,7 @@ async function readTrail({ history, shop }: StoredLog): Promise<Trail> {
  * Adds to a hand-in what its source has beside the entries that led to `shop`.
  * @param name the source's path. It counts as unread if an undecided entry can't be applied
  */
-export async function addUnlogged(handIn: HandIn, name: string, shop: ShopState, { undecided, ...work }: Unlogged): Promise<void> {
+export async function addUnlogged(handIn: HandIn, name: string, shop: ShopReader, { undecided, ...work }: Unlogged): Promise<void> {
   const { log } = handIn;
   if (log === null) return;
   handIn.ledgers.push(...toLedgers(name, log.uid, work));
@@ -131,7 +132,7 @@ export async function addUnlogged(handIn: HandIn, name: string, shop: ShopState,
 }
 
 /** Applies undecided entries to a copy of a state, and adds what they did to `log`. Returns false if one can't be applied, or is beyond the bounds. */
-async function addUncertain(log: HandedInLog, state: ShopState, undecided: Unlogged['undecided']): Promise<boolean> {
+async function addUncertain(log: HandedInLog, state: ShopReader, undecided: Unlogged['undecided']): Promise<boolean> {
   const { applied } = state;
   const shop = new ShopState(state.snapshot());
   const scans: OtherScan[] = [];
@@ -192,7 +193,7 @@ function toOtherScan(command: Command): OtherScan[] {
 }
 
 /** A scan, a refund or a payment edit fails in a state that lacks its sale, although it may have succeeded in the site's log. */
-function toOrphan(command: Command, { sales }: ShopState): Orphan[] {
+function toOrphan(command: Command, { sales }: ShopReader): Orphan[] {
   if (command.op !== 'admit' && command.op !== 'void' && command.op !== 'payment') return [];
   const { requestId, op, sale, kiosk, clerk, at } = command;
   return sale === undefined || sales.findAll(sale).length > 0 ? [] : [{ requestId, op, sale, kiosk, clerk, at }];
@@ -205,14 +206,14 @@ async function keepPossible<T>(items: readonly T[], { element }: { element: z.Zo
   return possible;
 }
 
-function listReserves({ reserves }: ShopState): HandedInReserve[] {
+function listReserves({ reserves }: ShopReader): HandedInReserve[] {
   return reserves.all.flatMap((reserve) =>
     listReserveNumbers(reserve).map(({ event, tickets }) => ({ id: reserve.id, kiosk: reserve.kiosk, event, numbers: [...tickets] })),
   );
 }
 
 /** Says which codes the ledgers' scans of guests mean. Another log may have given them other numbers. */
-function nameGuests({ log, ledgers }: HandIn, { lists }: ShopState): void {
+function nameGuests({ log, ledgers }: HandIn, { lists }: ShopReader): void {
   if (log === null) return;
   log.guests = ledgers
     .flatMap(({ records }) => records.flatMap((record) => (record.t === 'command' && record.command.op === 'admit' ? record.command : [])))
@@ -236,7 +237,7 @@ export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
  */
 export async function toHandIn(
   uid: string,
-  shop: ShopState,
+  shop: ShopReader,
   keyring: readonly KeyRecord[] = [],
   unlogged = NOTHING_UNLOGGED,
   name = '',
@@ -258,13 +259,13 @@ export async function toHandIn(
 const LEDGER_BYTES_MAX = 32_000_000;
 
 /** Returns null unless the file is regular and of limited size, because reading a pipe or a device might never end. Throws as `readLedger` and `toHandedInLedger` do. */
-export async function readHandedInLedger(file: string, shop: ShopState): Promise<HandedInLedger | null> {
+export async function readHandedInLedger(file: string, shop: ShopReader): Promise<HandedInLedger | null> {
   const stats = await stat(file);
   return stats.isFile() && stats.size <= LEDGER_BYTES_MAX ? toHandedInLedger(file, await readLedger(file), shop) : null;
 }
 
 /** Returns what a log lacks of a ledger. @throws StorageError if that is beyond the bounds */
-export function toHandedInLedger(file: string, contents: Awaited<ReturnType<typeof readLedger>>, shop: ShopState): HandedInLedger {
+export function toHandedInLedger(file: string, contents: Awaited<ReturnType<typeof readLedger>>, shop: ShopReader): HandedInLedger {
   const { data, error } = handedInLedgerSchema.safeParse({
     file,
     // The log knows better what has become of the others, and a scan must not be handed in by both.
@@ -277,7 +278,7 @@ export function toHandedInLedger(file: string, contents: Awaited<ReturnType<type
   return data;
 }
 
-async function toLog(uid: string, shop: ShopState, trail: Trail): Promise<HandedInLog> {
+async function toLog(uid: string, shop: ShopReader, trail: Trail): Promise<HandedInLog> {
   const shifts = shop.shifts.list(null, Infinity);
   const findRefundShift = createRefundShiftFinder(shop);
   const sales: HandedInSale[] = [];
@@ -308,7 +309,7 @@ async function toLog(uid: string, shop: ShopState, trail: Trail): Promise<Handed
   };
 }
 
-function listAdmissionsByNumber(shop: ShopState, afterSlot: Slot = 0): HandedInLog['admissions'] {
+function listAdmissionsByNumber(shop: ShopReader, afterSlot: Slot = 0): HandedInLog['admissions'] {
   return listUnreportedAdmissions(shop).flatMap(({ admission: { slot, ...admission }, ...ticket }) =>
     slot > afterSlot ? { ...ticket, ...admission } : [],
   );
@@ -316,7 +317,7 @@ function listAdmissionsByNumber(shop: ShopState, afterSlot: Slot = 0): HandedInL
 
 /** @param afterSlot the history has only what happened after this slot */
 export function toHandedInSale(
-  shop: ShopState,
+  shop: ShopReader,
   sale: Sale,
   findRefundShift: FindRefundShift,
   gaveUp: boolean,
