@@ -1,6 +1,6 @@
 import type { RequestId } from '../../../shared/domain/ids';
 import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
-import type { Ledger, Sale, ShopState, StoredResult } from '../tickets';
+import type { Ledger, Sale, ShopReader, StoredResult } from '../tickets';
 import type { PendingRequest } from './proposals/pendingRequest';
 
 /** This kiosk's record of a request without an outcome. It changes with the engine's next step. */
@@ -39,7 +39,7 @@ const UNKNOWN: KnownRequest = { state: 'unknown', pending: null, offline: null, 
 /** @param pending this kiosk's record for the id, if it has one */
 export function lookUp(
   id: RequestId,
-  shop: ShopState,
+  shop: ShopReader,
   ledger: Pick<Ledger, 'has' | 'findByRequest'>,
   pending: Pending | null,
 ): KnownRequest {

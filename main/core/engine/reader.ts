@@ -14,7 +14,7 @@ import { appError, type LocalizedMessage } from '../../../shared/i18n/messages';
 import { type Millis, NO_OP, type Replica, type RoundTripEstimate, type WriteQueue } from '../../paxos';
 import type { LogStatus } from '../formats/messages';
 import type { Shop } from '../formats/values';
-import { type Ledger, type Refused, ShopState, toShiftView } from '../tickets';
+import { type Ledger, type Refused, type ShopReader, ShopState, toShiftView } from '../tickets';
 import { applyOrExplain } from './apply';
 import type { EngineConfig } from './config';
 import type { EngineDeps } from './effects';
@@ -100,8 +100,8 @@ export abstract class EngineReader {
 
   // The state, and requests.
 
-  /** The ticket state machine. Installing a snapshot replaces this object. */
-  get shop(): ShopState {
+  /** The state of the shop, to be read only. Installing a snapshot replaces this object. */
+  get shop(): ShopReader {
     return this.application;
   }
 

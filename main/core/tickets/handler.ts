@@ -2,18 +2,29 @@ import type { Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results.format';
 import type { TicketCode } from '../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../shared/domain/ids';
-import type { ClerksState } from './clerks/state';
-import type { EventsState } from './events/state';
-import type { GateState } from './gate/state';
-import type { MoneyState } from './money/state';
-import type { ReservesState } from './reserves/state';
+import type { ClerksReader, ClerksState } from './clerks/state';
+import type { EventsReader, EventsState } from './events/state';
+import type { GateReader, GateState } from './gate/state';
+import type { MoneyReader, MoneyState } from './money/state';
+import type { ReservesReader, ReservesState } from './reserves/state';
 import type { StoredResult } from './resultTable';
 import type { Sale } from './sales/sales';
-import type { SalesState } from './sales/state';
-import type { SiteState } from './site/state';
+import type { SalesReader, SalesState } from './sales/state';
+import type { SiteReader, SiteState } from './site/state';
 
 /** The state as a handler has it. It changes another subject's part only through that subject's methods and functions. */
 export interface State extends ClerksState, EventsState, GateState, MoneyState, ReservesState, SalesState, SiteState, Questions {}
+
+/** The same state without its mutators, for the rules that only read. Code outside the core can call them with a `ShopReader`. */
+export interface StateReader
+  extends ClerksReader,
+    EventsReader,
+    GateReader,
+    MoneyReader,
+    ReservesReader,
+    SalesReader,
+    SiteReader,
+    Questions {}
 
 /** What a handler may ask `ShopState` itself. */
 interface Questions {

@@ -37,7 +37,7 @@ import {
   toSaleView,
   toSoldItems,
 } from './sales/sales';
-import type { ShopState } from './shopState';
+import type { ShopReader } from './shopReader';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type ScanVerdict = ReturnType<typeof checkOfflineScan>;
@@ -79,7 +79,7 @@ export class Ledger {
 
   /** Replays the records. `shop` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
   constructor(
-    private readonly shop: () => ShopState,
+    private readonly shop: () => ShopReader,
     records: readonly LedgerRecord[],
   ) {
     for (const record of records) this.add(record);
@@ -563,14 +563,14 @@ function listMoveNotes({ secret: _, ...scan }: AdmitCommand, { from, to, entry }
 }
 
 /** Returns what has to be reported in place of a command that the log has refused. */
-export function listFollowUps(shop: ShopState, command: OfflineCommand): OfflineCommand[] {
+export function listFollowUps(shop: ShopReader, command: OfflineCommand): OfflineCommand[] {
   if (command.op !== 'print' && command.op !== 'confirm') return [];
   const sale = shop.findStoredResult(command.requestId)?.result.ok === false ? shop.sales.find(command.sale) : null;
   return (sale?.status === 'live' && splitAfterRefund(command, sale)) || [];
 }
 
 /** Returns the number that the log has given to a shift that was opened offline, or null if it lacks the opening or has refused it. */
-export function findOpenedShift(shop: ShopState, opening: RequestId): number | null {
+export function findOpenedShift(shop: ShopReader, opening: RequestId): number | null {
   const result = shop.findStoredResult(opening)?.result;
   return result?.ok && result.op === 'shift' ? result.shift : null;
 }

@@ -2,7 +2,7 @@ import type { Command } from '../../../shared/commands';
 import { findLoggedDefinition } from '../../../shared/commands';
 import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results.format';
 import { type MessageCode, type MessageFields, type MessageValues, messageFields } from '../../../shared/i18n/messages';
-import type { Pool } from './events/pool';
+import type { PoolReader } from './events/state';
 import { formatSaleId, type Sale } from './sales/sales';
 
 export type Refused = Extract<CommandResult, { ok: false }>;
@@ -19,7 +19,7 @@ export function unknownEventMessage(event: string, eventIds: readonly string[]):
   return eventIds.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...truncateNames(eventIds));
 }
 
-export function unknownCategoryMessage({ spec, categories }: Pool, category: string): MessageFields {
+export function unknownCategoryMessage({ spec, categories }: PoolReader, category: string): MessageFields {
   return messageFields('unknown_category', spec.id, category, ...truncateNames(categories.map(({ id }) => id)));
 }
 
@@ -37,12 +37,12 @@ export function refuseUnknownEvent(op: Command['op'], event: string, eventIds: r
   return { ok: false, op, reason: 'unknown_event', ...unknownEventMessage(event, eventIds) };
 }
 
-export function refuseUnknownCategory(op: Command['op'], pool: Pool, category: string): Refused {
+export function refuseUnknownCategory(op: Command['op'], pool: PoolReader, category: string): Refused {
   return { ok: false, op, reason: 'unknown_category', ...unknownCategoryMessage(pool, category) };
 }
 
 /** Returns a refusal if an event is not on sale, and null otherwise. */
-export function checkOnSale(op: Command['op'], { spec, isOnSale, haveSalesEnded, isCancelled, isPostponed }: Pool): Refused | null {
+export function checkOnSale(op: Command['op'], { spec, isOnSale, haveSalesEnded, isCancelled, isPostponed }: PoolReader): Refused | null {
   if (isCancelled) return refuse(op, 'closed', 'event_cancelled', spec.name);
   if (isPostponed) return refuse(op, 'closed', 'event_postponed', spec.name);
   return isOnSale ? null : refuse(op, 'closed', haveSalesEnded ? 'sales_ended' : 'closed', spec.name);

@@ -4,7 +4,7 @@ import { findPassedLimit } from '../../../../shared/domain/overLimit';
 import { describeIssue } from '../../../../shared/domain/site/site';
 import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
 import { commandSchema } from '../../formats/commands';
-import type { ShopState } from '../../tickets';
+import type { ShopReader } from '../../tickets';
 import type { Outcome } from '../effects';
 import { isAutomatic } from './automatic';
 
@@ -16,7 +16,7 @@ export type DoorRefusal = Extract<Outcome, { kind: 'refused' }>;
  * they may be chosen already.
  * @returns why the command is refused, or null
  */
-export function checkAtDoor(command: Command, shop: ShopState): DoorRefusal | null {
+export function checkAtDoor(command: Command, shop: ShopReader): DoorRefusal | null {
   const refuse = (reason: DoorRefusal['reason'], why: LocalizedMessage) => ({ kind: 'refused', reason, why }) as const;
   const issue = commandSchema.safeParse(command).error?.issues[0];
   if (issue !== undefined) return refuse('bad_request', findPassedLimit([issue]) ?? localized('misunderstood', describeIssue(issue)));

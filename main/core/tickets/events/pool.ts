@@ -22,6 +22,7 @@ import {
 } from '../collections/ranges';
 import { Withheld } from '../reserves/withheld';
 import { Holds } from './holds';
+import type { PoolReader } from './state';
 
 /** Setting the time back by no more than this does not undo a reopening, because the event had ended by either time. */
 const SMALL_CLOCK_ERROR_MS = 3_600_000;
@@ -662,6 +663,11 @@ export class Inventory {
 
   get(id: string): Pool | undefined {
     return this.byId.get(id);
+  }
+
+  /** Returns a pool in a form that can be changed. Only handlers have this method, so nobody else can change the pool of a sale. */
+  edit(pool: PoolReader): Pool {
+    return pool as Pool;
   }
 
   /** Returns an event's index in `pools`, or undefined if the event is unknown. Rows of sales refer to events by this index. */

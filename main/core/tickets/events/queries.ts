@@ -1,11 +1,11 @@
 import type { BuyItem } from '../../../../shared/commands/sales/buy.format';
 import type { EventState } from '../../../../shared/domain/events/events';
 import type { MessageFields } from '../../../../shared/i18n/messages';
-import type { State } from '../handler';
+import type { StateReader } from '../handler';
 import { unknownCategoryMessage, unknownEventMessage } from '../refusals';
 
 /** Returns all events as screens and clients see them, with their guest lists. */
-export function listEvents({ inventory, lists }: State): readonly EventState[] {
+export function listEvents({ inventory, lists }: StateReader): readonly EventState[] {
   const listsByEvent = lists.groupByEvent();
   return inventory.pools.map((pool) => {
     const own = listsByEvent.get(pool.spec.id);
@@ -29,7 +29,7 @@ export type ResolvedItems =
  * @param originalItems the items of the first attempt, if this is a retry
  */
 export function resolveItems(
-  { inventory }: State,
+  { inventory }: StateReader,
   items: readonly RequestedItem[],
   now: number,
   originalItems: readonly BuyItem[] | null,

@@ -7,9 +7,10 @@
  *
  * The log and the ledger of a cut-off gate both decide by `findMove`.
  */
+
 import type { AuditStamp } from '../../../../shared/domain/sales/sales';
-import type { Pool } from '../events/pool';
-import type { State } from '../handler';
+import type { PoolReader } from '../events/state';
+import type { State, StateReader } from '../handler';
 import type { Sale } from '../sales/sales';
 import type { TicketKey } from './admissions';
 import { identifySoldTicket, recordScan } from './commands/admit';
@@ -39,7 +40,7 @@ export interface Move {
 }
 
 /** Lists a sale's tickets for an event, without those that are refunded or whose number may admit somebody else. */
-export function listMembers({ scans, admissions }: State, sale: Sale, pool: Pool): Member[] {
+export function listMembers({ scans, admissions }: StateReader, sale: Sale, pool: PoolReader): Member[] {
   return listIndexes(sale, pool).flatMap((ticketIndex) => {
     if (sale.returned[ticketIndex]) return [];
     const { id } = identifySoldTicket(sale, ticketIndex);
@@ -50,25 +51,30 @@ export function listMembers({ scans, admissions }: State, sale: Sale, pool: Pool
 }
 
 /** Counts the entries that one check-in has left on a sale's tickets for an event, wherever they have moved to. */
-export function countEntries({ scans }: State, sale: Sale, pool: Pool, { kiosk, at }: Pick<AuditStamp, 'kiosk' | 'at'>): number {
+export function countEntries(
+  { scans }: StateReader,
+  sale: Sale,
+  pool: PoolReader,
+  { kiosk, at }: Pick<AuditStamp, 'kiosk' | 'at'>,
+): number {
   const all = listIndexes(sale, pool).flatMap((ticketIndex) => orderScans(scans.list(identifySoldTicket(sale, ticketIndex).id)));
   return all.filter((scan) => scan.action === 'in' && scan.kiosk === kiosk && scan.at === at).length;
 }
 
 /** Returns the indexes of a sale's tickets for an event. */
-export function listIndexes(sale: Sale, pool: Pool): number[] {
+export function listIndexes(sale: Sale, pool: PoolReader): number[] {
   const pools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
   return pools.flatMap((other, ticketIndex) => (other === pool ? ticketIndex : []));
 }
 
 /** Reports whether a scan may move an entry, given its ticket's scans. It saves nearly every scan from reading the other tickets. */
-export function mayMove(scans: readonly RecordedScan[], scan: RecordedScan, { spec }: Pool): boolean {
+export function mayMove(scans: readonly RecordedScan[], scan: RecordedScan, { spec }: PoolReader): boolean {
   if (scan.action === 'in') return scans.some(({ byCount }) => byCount);
   return scan.action === 'out' && spec.reentry === true && findOpenExit([...scans, scan]) === scan;
 }
 
 /** Returns the move that must come before a scan of the ticket with this number, or null. */
-export function findMove(members: readonly Member[], number: number, scan: RecordedScan, pool: Pool): Move | null {
+export function findMove(members: readonly Member[], number: number, scan: RecordedScan, pool: PoolReader): Move | null {
   const own = members.find(({ id }) => id.number === number);
   if (own === undefined || !mayMove(own.scans, scan, pool)) return null;
   if (scan.action === 'out') return findMoveToExit(members, own, scan);
@@ -82,7 +88,7 @@ export function findMove(members: readonly Member[], number: number, scan: Recor
 }
 
 /** Moves counted entries to the exits that lack one. The guests of a count may have left at other gates before it was reported. */
-export function matchExits(state: State, sale: Sale, pool: Pool, stamp: AuditStamp): void {
+export function matchExits(state: State, sale: Sale, pool: PoolReader, stamp: AuditStamp): void {
   for (;;) {
     const members = listMembers(state, sale, pool);
     const to = members.find(({ scans }) => findOpenExit(scans) !== null);
@@ -115,7 +121,7 @@ export function toRemoval({ slot, at, kiosk, clerk }: AuditStamp): RecordedScan 
   return { action: 'undo', byCount: true, slot, at, kiosk, clerk, knownSlot: null, isValid: true };
 }
 
-export function applyMove(state: State, pool: Pool, { from, to, entry }: Move, stamp: AuditStamp): void {
+export function applyMove(state: State, pool: PoolReader, { from, to, entry }: Move, stamp: AuditStamp): void {
   const { admissions, scans } = state;
   const before = admissions.find(from.key);
   recordScan(state, pool, from.id, toRemoval(stamp));

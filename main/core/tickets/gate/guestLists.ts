@@ -4,7 +4,7 @@ import { isOver } from '../../../../shared/domain/events/eventTimes';
 import { listEventIds } from '../../../../shared/domain/gate/listEvents';
 import { type GuestList, LIST_DIGEST_LENGTH } from '../../../../shared/domain/gate/lists';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
-import type { Inventory } from '../events/pool';
+import type { InventoryReader } from '../events/state';
 import { RequestIndex } from '../sales/requestIndex';
 
 /**
@@ -207,7 +207,7 @@ function toLowerCase(text: string): string {
 export { listEventIds };
 
 /** Reports whether all of a list's events were over `LIST_EXPIRY_MS` before `now`, which is in ms since 1970. */
-export function isListExpired(list: GuestList, inventory: Inventory, now: number): boolean {
+export function isListExpired(list: GuestList, inventory: InventoryReader, now: number): boolean {
   return listEventIds(list).every((event) => {
     const { spec, isPostponed } = inventory.get(event)!;
     return !isPostponed && isOver(spec, now - LIST_EXPIRY_MS);

@@ -7,7 +7,7 @@ import type { Slot } from '../../../../shared/ballot';
 import type { GateAction } from '../../../../shared/commands/gate/admit.format';
 import type { Admission } from '../../../../shared/domain/sales/sales';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
-import type { Pool } from '../events/pool';
+import type { PoolReader } from '../events/state';
 import { RequestIndex } from '../sales/requestIndex';
 import { RowIndex } from '../sales/rowIndex';
 
@@ -134,7 +134,7 @@ function decodeTicketId(key: string): TicketId {
 }
 
 /** Returns a ticket's id in the current round of its event. */
-export function identifyTicket(pool: Pool, { sale, list, number }: Pick<TicketId, 'sale' | 'list' | 'number'>): TicketId {
+export function identifyTicket(pool: PoolReader, { sale, list, number }: Pick<TicketId, 'sale' | 'list' | 'number'>): TicketId {
   return { event: pool.spec.id, round: pool.revalidation?.round ?? 0, sale, list, number };
 }
 
@@ -192,7 +192,7 @@ export function findLastEntry(scans: readonly RecordedScan[]): Admission | null 
 }
 
 /** Returns each two valid entries that follow one another, and so were two people. If guests may return, an exit separates them. */
-export function listConflicts(scans: readonly RecordedScan[], { spec }: Pool): [RecordedScan, RecordedScan][] {
+export function listConflicts(scans: readonly RecordedScan[], { spec }: PoolReader): [RecordedScan, RecordedScan][] {
   const ordered = orderValidScans(scans).filter(({ action }) => action === 'in' || spec.reentry === true);
   return ordered.flatMap((scan, index) =>
     scan.action === 'in' && ordered[index - 1]?.action === 'in' ? [[ordered[index - 1]!, scan]] : [],

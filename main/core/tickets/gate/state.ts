@@ -1,3 +1,4 @@
+import type { RowIndexReader } from '../sales/rowIndex';
 import type { Saved, SnapshotHeader, Tables } from '../snapshotHeader';
 import { Admissions } from './admissions';
 import { CodeDigests } from './codeDigests';
@@ -9,6 +10,29 @@ export interface GateState {
   readonly scans: Scans;
   readonly lists: GuestLists;
   readonly codeDigests: CodeDigests;
+}
+
+export interface GateReader {
+  readonly admissions: Readonly<Pick<Admissions, 'find' | 'listKeys' | 'copyFrom'>>;
+  readonly scans: Readonly<Pick<Scans, 'count' | 'read' | 'list'>> & { readonly rowIndex: RowIndexReader<string> };
+  readonly lists: Readonly<
+    Pick<
+      GuestLists,
+      | 'all'
+      | 'current'
+      | 'get'
+      | 'findByName'
+      | 'groupByEvent'
+      | 'findNumber'
+      | 'findAlias'
+      | 'readDigest'
+      | 'hasNumber'
+      | 'listNumbers'
+      | 'isListed'
+      | 'isStaged'
+    >
+  >;
+  readonly codeDigests: Readonly<Pick<CodeDigests, 'list'>>;
 }
 
 export function restoreGate({ lists = [] }: SnapshotHeader, tables: Tables): GateState {

@@ -10,11 +10,11 @@ import {
 import type { PaymentKind } from '../../../../shared/domain/money/money';
 import type { PaymentDetails } from '../../../../shared/domain/money/payment';
 import { type Correction, getLatestChecks, getTotals, type ShiftView } from '../../../../shared/domain/money/shifts';
-import type { State } from '../handler';
+import type { StateReader } from '../handler';
 import { type Refused, refuse } from '../refusals';
 import { computeTotal, formatSaleId, type Sale } from '../sales/sales';
 
-type Tables = Pick<State, 'sales' | 'reversals'>;
+type Tables = Pick<StateReader, 'sales' | 'reversals'>;
 
 /** Returns null unless the sale was paid by check or put on invoice. */
 export function toReferencedSale(sale: Sale): ReferencedSale | null {
@@ -24,7 +24,12 @@ export function toReferencedSale(sale: Sale): ReferencedSale | null {
 }
 
 /** Refuses one check more than the closing of an open shift could tick off. */
-export function checkRoomForCheck({ shifts }: State, op: Command['op'], shift: number | null, { kind }: PaymentDetails): Refused | null {
+export function checkRoomForCheck(
+  { shifts }: StateReader,
+  op: Command['op'],
+  shift: number | null,
+  { kind }: PaymentDetails,
+): Refused | null {
   const isFull = kind === 'check' && shift !== null && getTotals(shifts.view(shift)?.totals.sold, kind).sales >= CHECKS_PER_SHIFT_MAX;
   return isFull ? refuse(op, 'not_allowed', 'too_many_checks', CHECKS_PER_SHIFT_MAX) : null;
 }

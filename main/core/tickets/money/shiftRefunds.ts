@@ -9,7 +9,7 @@ import {
   type ShiftView,
 } from '../../../../shared/domain/money/shifts';
 import { sumPrice } from '../../../../shared/domain/money/takings';
-import type { State } from '../handler';
+import type { StateReader } from '../handler';
 import { isUndo, markUnpaid, type Reversal } from '../sales/reversals';
 import { formatSaleId, type Sale } from '../sales/sales';
 import { toReferencedSale } from './bankChecks';
@@ -21,12 +21,12 @@ type Stamp = Pick<Reversal, 'slot' | 'at' | 'kiosk' | 'clerk' | 'unpaid'> & Pick
 export type FindRefundShift = (sale: Pick<Sale, 'status' | 'shift'>, reversal: Stamp) => number | null;
 
 /** Returns the refunds of a shift's unpaid sales that were made after it had closed, oldest first. They are not in its totals. */
-export function listUnpaidSinceClosing({ sales, reversals }: State, shift: number): Reversal[] {
+export function listUnpaidSinceClosing({ sales, reversals }: StateReader, shift: number): Reversal[] {
   return reversals.unpaid.filter(({ afterClose, sale }) => afterClose && sales.read(sale).shift === shift);
 }
 
 /** Returns the refunds in a shift's totals, oldest first: those that its drawer has paid, and those of its own unpaid sales. */
-export function listPaidRefunds(state: State, shift: ShiftView): Reversal[] {
+export function listPaidRefunds(state: StateReader, shift: ShiftView): Reversal[] {
   const { sales, reversals } = state;
   const count = sumRefunded(shift, 'sales');
   if (count === 0) return [];
@@ -49,7 +49,7 @@ function sumRefunded({ totals }: ShiftView, field: keyof PaymentTotals): number 
  * A hand-in can bring refunds that this kiosk paid in a shift of another log. In time, those follow one another: before this shift, or after
  * the other log closed it. So this drops the `surplus` refunds in a row without which the rest fits the shift's totals and clerks.
  */
-function dropForeignRefunds(state: State, shift: ShiftView, refunds: readonly Reversal[], surplus: number): Reversal[] {
+function dropForeignRefunds(state: StateReader, shift: ShiftView, refunds: readonly Reversal[], surplus: number): Reversal[] {
   const cents = refunds.map((refund) => toShiftRefund(state, refund).cents);
   const isHandedIn = refunds.map(({ sale }) => state.sales.read(sale).isHandedIn);
   const mayDropFrom = (start: number) =>
@@ -62,7 +62,7 @@ function dropForeignRefunds(state: State, shift: ShiftView, refunds: readonly Re
 
 /** Returns what a recorded refund of a sale has booked. */
 export function toBookedRefund(
-  { reversals, venueSettings }: Pick<State, 'reversals' | 'venueSettings'>,
+  { reversals, venueSettings }: Pick<StateReader, 'reversals' | 'venueSettings'>,
   sale: Sale,
   { ticketIndexes, clerk }: Reversal,
 ): Transaction {
@@ -74,7 +74,7 @@ export function toBookedRefund(
 }
 
 /** Returns a refund as a shift's report lists it. */
-export function toShiftRefund(state: State, refund: Reversal): ShiftRefund {
+export function toShiftRefund(state: StateReader, refund: Reversal): ShiftRefund {
   const { at, clerk, approver, reason } = refund;
   const sale = state.sales.read(refund.sale);
   const { takings } = toBookedRefund(state, sale, refund);
@@ -95,7 +95,10 @@ export function toShiftRefund(state: State, refund: Reversal): ShiftRefund {
 }
 
 /** Returns a cancellation as reports list it. It is null for a refund, and for an abandoned attempt, which no clerk has cancelled. */
-export function toCancellation({ sales, venueSettings }: State, { sale: row, status, at, clerk, approver }: Reversal): Cancellation | null {
+export function toCancellation(
+  { sales, venueSettings }: StateReader,
+  { sale: row, status, at, clerk, approver }: Reversal,
+): Cancellation | null {
   const sale = status === 'cancelled' ? sales.read(row) : null;
   // An abandoned attempt has lost its request id to the sale from the reserve that replaced it.
   if (sale === null || sales.findByRequest(sale.requestId)?.row !== row) return null;
@@ -114,19 +117,19 @@ export function toCancellation({ sales, venueSettings }: State, { sale: row, sta
 }
 
 /** Returns the sales of a shift that were cancelled while it was open, oldest first. */
-export function listCancellations(state: State, { shift, openedSlot, closed }: ShiftView): Cancellation[] {
+export function listCancellations(state: StateReader, { shift, openedSlot, closed }: ShiftView): Cancellation[] {
   return [...state.reversals.listBetween(openedSlot, closed?.slot ?? Number.POSITIVE_INFINITY)]
     .flatMap((reversal) => (reversal.afterClose ? [] : (toCancellation(state, reversal) ?? [])))
     .filter((cancellation) => cancellation.shift === shift);
 }
 
 /** See `ShiftReport.spansRecovery`. */
-export function spansRecovery({ logTags }: State, { openedSlot, closed }: ShiftView): boolean {
+export function spansRecovery({ logTags }: StateReader, { openedSlot, closed }: ShiftView): boolean {
   return logTags.all.some(({ slot }) => openedSlot < slot && slot < (closed?.slot ?? Number.POSITIVE_INFINITY));
 }
 
 /** A cancellation, a failed payment or a check that is handed back is booked to the sale's own shift, and any other refund to its kiosk's. */
-export function createRefundShiftFinder(state: State): FindRefundShift {
+export function createRefundShiftFinder(state: StateReader): FindRefundShift {
   const toKey = ({ slot, at, clerk }: Stamp) => `${slot} ${at} ${clerk}`;
   const paid = new Map<number, ReadonlySet<string>>();
   let reversalCount = state.reversals.count;

@@ -7,6 +7,31 @@ export interface MoneyState {
   readonly shifts: Shifts;
 }
 
+export interface MoneyReader {
+  readonly shifts: Readonly<
+    Pick<
+      Shifts,
+      | 'lastShiftNumber'
+      | 'closedCount'
+      | 'closedRevision'
+      | 'openShifts'
+      | 'recounts'
+      | 'isOpen'
+      | 'isClosed'
+      | 'checkOpen'
+      | 'hasCash'
+      | 'findOpen'
+      | 'findLastCount'
+      | 'findOpenedBefore'
+      | 'findCorrections'
+      | 'listSpans'
+      | 'list'
+      | 'view'
+      | 'createOpenShift'
+    >
+  > & { readonly corrections: Readonly<Shifts['corrections']> };
+}
+
 /** Restores the shifts. It works out from the reversals what each has lost since it was closed, because no snapshot has that. */
 export function restoreMoney(
   { openShifts, lastShift, reportedSince, corrections, recounts }: SnapshotHeader,

@@ -9,7 +9,7 @@ import { countNumbers } from '../collections/ranges';
 import { Inventory, Pool } from '../events/pool';
 import { deriveUnreportedKey, listAdmittedUnreported } from '../gate/commands/admit';
 import type { TicketId } from '../gate/scans';
-import type { State } from '../handler';
+import type { State, StateReader } from '../handler';
 import { writeOff } from './commands/reserve';
 import { listEventNumbers, listReserveNumbers, Reserves } from './reserves';
 
@@ -25,7 +25,7 @@ interface Loss {
 }
 
 /** It changes nothing. The write-offs are tried on a copy, so the counts are those that the log will arrive at. */
-export function planLoss(shop: State, facts: LossFacts, query: LossQuery): LossPlan {
+export function planLoss(shop: StateReader, facts: LossFacts, query: LossQuery): LossPlan {
   const state = copyForTrial(shop);
   const loss = query.isCorrection ? findAnsweredLoss(state, query.reserve) : findOpenLoss(state, facts, query.reserve);
   const events = state.inventory.ids.map((event) => describeEvent(state, facts, loss, event)).filter(({ inDoubt }) => inDoubt > 0);
@@ -56,7 +56,7 @@ export function planLoss(shop: State, facts: LossFacts, query: LossQuery): LossP
     ),
   );
 
-  const countOffSale = ({ inventory }: State, event: string) => inventory.get(event)!.lent + inventory.get(event)!.heldBack;
+  const countOffSale = ({ inventory }: StateReader, event: string) => inventory.get(event)!.lent + inventory.get(event)!.heldBack;
   return {
     events: events.map((row) => ({ ...row, freed: countOffSale(shop, row.event) - countOffSale(state, row.event) })),
     kiosks: [...new Set(loss.lent.map(({ kiosk }) => kiosk))].sort((a, b) => a - b),
@@ -66,7 +66,7 @@ export function planLoss(shop: State, facts: LossFacts, query: LossQuery): LossP
 }
 
 /** Copies what a write-off changes. It also copies the few admissions that it reads, because each search goes through the whole table. */
-function copyForTrial(shop: State): State {
+function copyForTrial(shop: StateReader): State {
   const pools = shop.inventory.pools.map((pool) => Pool.restore(structuredClone(pool.state())));
   const inventory = new Inventory(pools, shop.now);
   const reserves = new Reserves(inventory, structuredClone(shop.reserves.state() ?? undefined));
@@ -78,7 +78,7 @@ function copyForTrial(shop: State): State {
  * Returns all that awaits an answer. A kiosk that has only lost its vote returns its reserve when it is switched on, so that reserve counts
  * only if the manager has chosen it.
  */
-function findOpenLoss({ reserves, roster, members }: State, facts: LossFacts, chosen: string): Loss {
+function findOpenLoss({ reserves, roster, members }: StateReader, facts: LossFacts, chosen: string): Loss {
   const mayReturn = ({ kiosk }: Reserve) => roster.stateOf(kiosk) === 'known' && !members.some(({ node }) => node === kiosk);
   const isLost = ({ id }: Reserve) => facts.reserves.some((view) => view.id === id && view.state === 'lost');
   const isChosen = ({ id, kiosk }: Reserve) => id === chosen || kiosk === reserves.get(chosen)?.kiosk;
@@ -89,7 +89,7 @@ function findOpenLoss({ reserves, roster, members }: State, facts: LossFacts, ch
 }
 
 /** Returns a written-off reserve, and the others of the same recovery. The answers about other losses must stay as they are. */
-function findAnsweredLoss({ reserves }: State, chosen: string): Loss {
+function findAnsweredLoss({ reserves }: StateReader, chosen: string): Loss {
   const holder = reserves.get(chosen)?.kiosk;
   const recovery = reserves.heldBack.all.find(({ id, kiosks }) => id === chosen || (holder !== undefined && kiosks.includes(holder)));
   return {
@@ -98,7 +98,7 @@ function findAnsweredLoss({ reserves }: State, chosen: string): Loss {
   };
 }
 
-function describeEvent(state: State, facts: LossFacts, { lent, heldBack }: Loss, event: string): Omit<EventLoss, 'freed'> {
+function describeEvent(state: StateReader, facts: LossFacts, { lent, heldBack }: Loss, event: string): Omit<EventLoss, 'freed'> {
   const { reserves } = state;
   const lentNumbers = lent.flatMap((reserve) => listEventNumbers(reserve, event));
   const countHeldBack = ({ items }: HeldBackReserve) => countNumbers(items.find((item) => item.event === event)?.ranges ?? []);
@@ -116,7 +116,7 @@ function describeEvent(state: State, facts: LossFacts, { lent, heldBack }: Loss,
 }
 
 /** Counts the admitted numbers that prove a missing sale. One whose sale was handed in as refunded stays in doubt, but proves none. */
-function countUnexplained({ scans, sales }: State, event: string, admitted: ReadonlySet<number>): number {
+function countUnexplained({ scans, sales }: StateReader, event: string, admitted: ReadonlySet<number>): number {
   if (admitted.size === 0) return 0;
   const tickets = Array.from(scans.rowIndex.listRows({ event }), (row) => scans.read(row).ticket);
   const byNumber = Map.groupBy(

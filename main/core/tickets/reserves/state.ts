@@ -5,6 +5,7 @@ import type { Recovery } from '../../formats/values';
 import type { Inventory } from '../events/pool';
 import type { State } from '../handler';
 import type { Saved, SnapshotHeader } from '../snapshotHeader';
+import type { HeldBack } from './heldBack';
 import { Reserves } from './reserves';
 
 /** How many reserves a member may hold at once. A kiosk borrows a new reserve before it returns the old one. */
@@ -13,6 +14,25 @@ const RESERVES_PER_MEMBER = 2;
 /** The withheld numbers are not here, but in each event's `Pool`, which keeps them from becoming free. */
 export interface ReservesState {
   readonly reserves: Reserves;
+}
+
+export interface ReservesReader {
+  readonly reserves: Readonly<
+    Pick<
+      Reserves,
+      | 'all'
+      | 'open'
+      | 'alarms'
+      | 'isRecent'
+      | 'get'
+      | 'listHeldBy'
+      | 'findByTicket'
+      | 'findHeldBack'
+      | 'findNewestId'
+      | 'computeFairShares'
+      | 'state'
+    >
+  > & { readonly heldBack: Readonly<Pick<HeldBack, 'all' | 'get' | 'find' | 'findReaching' | 'view'>> };
 }
 
 export function restoreReserves({ reserves }: SnapshotHeader, inventory: Inventory): ReservesState {

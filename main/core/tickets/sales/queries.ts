@@ -6,7 +6,7 @@ import type { TicketCode } from '../../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../../shared/domain/ids';
 import type { Admission } from '../../../../shared/domain/sales/sales';
 import { findChoices } from '../choices';
-import type { State } from '../handler';
+import type { StateReader } from '../handler';
 import { findTicketIndex, formatSaleId, listSecrets, type Sale, toSaleView, toSoldItems } from './sales';
 
 /** Returns a ticket's last entry, given its index in the sale, or null if it is unused. */
@@ -14,7 +14,7 @@ export type FindEntry = (ticketIndex: number) => Admission | null;
 
 /** Returns a sale as screens and printers see it, with its refunds and admissions. */
 export function viewSale(
-  { admissions, reversals, shifts }: State,
+  { admissions, reversals, shifts }: StateReader,
   sale: Sale,
   findEntry: FindEntry = (ticketIndex) => admissions.find({ sale: sale.row, ticketIndex }),
 ): SaleView {
@@ -24,19 +24,19 @@ export function viewSale(
 }
 
 /** Returns the view of the committed sale with this id, such as 2.1, or null. */
-export function findSaleView(state: State, id: string): SaleView | null {
+export function findSaleView(state: StateReader, id: string): SaleView | null {
   const sale = state.sales.find(id);
   return sale === null ? null : viewSale(state, sale);
 }
 
 /** Returns the view of the sale that a request made, or null if it made none. */
-export function findSaleByRequest(state: State, id: RequestId): SaleView | null {
+export function findSaleByRequest(state: StateReader, id: RequestId): SaleView | null {
   const sale = state.sales.findByRequest(id);
   return sale === null || sale.status === 'never' ? null : viewSale(state, sale);
 }
 
 /** Returns every secret that a ticket has had, oldest first. Only the last one is valid. The list is empty if the sale is unknown. */
-export function listTicketSecrets({ sales }: State, { sale: id, event, number }: Omit<TicketCode, 'secret'>): readonly number[] {
+export function listTicketSecrets({ sales }: StateReader, { sale: id, event, number }: Omit<TicketCode, 'secret'>): readonly number[] {
   const sale = sales.find(id);
   return sale === null ? [] : listSecrets(sale, findTicketIndex(sale, event, number));
 }
@@ -45,13 +45,13 @@ export function listTicketSecrets({ sales }: State, { sale: id, event, number }:
  * Returns the owner of a sale, which alone may print its original tickets or cancel it, or null if any kiosk may. The owner is the selling
  * kiosk's incarnation at the time the sale entered the log.
  */
-export function findOwner({ memberships }: State, { own, slot, kiosk }: Sale): string | null {
+export function findOwner({ memberships }: StateReader, { own, slot, kiosk }: Sale): string | null {
   const members = own ? memberships.findLast((entry) => entry.slot <= slot)!.members : [];
   return members.find((member) => member.node === kiosk)?.incarnation ?? null;
 }
 
 /** Returns the items of the `buy` request with this id, without its packages, or null if that request is not in the log. */
-export function findItems(state: State, id: RequestId): readonly BuyItem[] | null {
+export function findItems(state: StateReader, id: RequestId): readonly BuyItem[] | null {
   const sale = state.sales.findByRequest(id);
   if (sale?.status === 'never') return null;
   if (sale !== null) return toSoldItems({ items: groupByPackage(sale).singles }).map(({ event, category, n }) => ({ event, category, n }));

@@ -14,6 +14,8 @@ interface Span {
   latest: number;
 }
 
+export type RowIndexReader<Event> = Pick<RowIndex<Event>, 'mayHave' | 'findNext' | 'listRows'>;
+
 /**
  * Finds the rows of a period or an event, so that today's report need not read the years before it. Late reports and wrong clocks mean that
  * rows are not in the order of time, so it keeps the span of times of each block of rows (a zone map). It is derived, and in no snapshot.

@@ -18,7 +18,8 @@ import type { Replacement } from '../../formats/snapshot';
 import { buildArray } from '../collections/buildArray';
 import { expandRanges, toRanges } from '../collections/ranges';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
-import type { Pool } from '../events/pool';
+import type { Inventory } from '../events/pool';
+import type { PoolReader } from '../events/state';
 import type { LogTags } from '../site/logTags';
 import { findPickedUp, type HandOver } from './pickUps';
 import { RequestIndex } from './requestIndex';
@@ -72,7 +73,7 @@ export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confir
  * later change to the event does not change them. Whatever shows a sale takes them from here, and never from `pool`.
  */
 export interface SaleItem {
-  readonly pool: Pool;
+  readonly pool: PoolReader;
   /** The index of the category in its event's list of categories, including removed ones. */
   readonly categoryIndex: number;
   readonly categoryName: string;
@@ -111,7 +112,7 @@ export interface NewSale extends SaleExtras {
   readonly remaining: number;
   readonly items: readonly SaleItem[];
   /** What the sale has taken from the hold for `heldFor`. It is no `SaleExtras`, because a hold's id means nothing in another log. */
-  readonly fromHold?: (Omit<Hold, 'for'> & { readonly pool: Pool }) | undefined;
+  readonly fromHold?: (Omit<Hold, 'for'> & { readonly pool: PoolReader }) | undefined;
 }
 
 export interface Sale extends NewSale {
@@ -157,7 +158,7 @@ export class Sales {
   corrections = 0;
 
   constructor(
-    private readonly pools: readonly Pool[],
+    private readonly inventory: Inventory,
     private readonly currency: () => string,
     private readonly logTags: LogTags,
     private readonly rows: Rows,
@@ -210,7 +211,8 @@ export class Sales {
     this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
     this.firstIdsOfOffline.add(toFirstId(formatSaleId(sale)));
-    if (!isPossibleSale({ items: toSoldItems(sale) })) for (const { pool, tickets } of sale.items) pool.markImpossible(tickets);
+    if (!isPossibleSale({ items: toSoldItems(sale) }))
+      for (const { pool, tickets } of sale.items) this.inventory.edit(pool).markImpossible(tickets);
     const id = toTicketSaleId(formatSaleId(sale), sale.secret);
     if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
   }
@@ -277,7 +279,8 @@ export class Sales {
   /** Marks the tickets at these indexes as refunded or cancelled. If the sale has no valid tickets left, its status changes to `status`. */
   markReturned(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
     for (const ticketIndex of ticketIndexes) this.updateClaimsByte(sale, ticketIndex, RETURNED);
-    for (const { pool, tickets, price } of selectTickets(sale, ticketIndexes).items) pool.addPaid(-tickets.length, price);
+    for (const { pool, tickets, price } of selectTickets(sale, ticketIndexes).items)
+      this.inventory.edit(pool).addPaid(-tickets.length, price);
     if (listValidIndexes(sale).length === ticketIndexes.length)
       this.rows.setByte(sale.row, ROW_OFFSETS.status, packStatus(status, sale.receipts));
   }
@@ -426,7 +429,7 @@ export class Sales {
     this.index.add(sale.requestId, row);
     if (isReferencedKind(sale.payment.kind)) this.references.set(row, sale.payment.reference ?? '?');
     indexSaleRow(this.rowIndex, this.shiftIndex, row, this.rows.read(row));
-    for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
+    for (const { pool, tickets, price } of sale.items) this.inventory.edit(pool).addPaid(tickets.length, price);
   }
 
   /** If a row has no room for the names of a sale's categories and packages, it keeps the beginning of each. */
@@ -440,6 +443,7 @@ export class Sales {
 
   private encode(sale: NewSale, status: RowStatus): RowWriter {
     const ticketCount = countTickets(sale);
+    const pools: readonly PoolReader[] = this.inventory.pools;
     const writer = new RowWriter();
     const extraFlags = flagExtras(sale);
     const index = sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0) | (extraFlags & 0xffff);
@@ -452,7 +456,7 @@ export class Sales {
     writer.ascii(sale.requestId).text(sale.clerk).u16(ticketCount).zeros(ticketCount).u8(sale.items.length);
     for (const [line, { pool, categoryIndex, categoryName, price, isComp, tickets }] of sale.items.entries()) {
       const ranges = toRanges(tickets);
-      writer.u16(this.pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
+      writer.u16(pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
       for (const [first, count] of ranges) writer.u32(first).u16(count);
       const lineFlags = (isComp ? COMP_LINE : 0) | (pool === sale.fromHold?.pool ? HELD_LINE : 0);
       writer.u8(line === 0 ? lineFlags | (extraFlags >> LINE_FLAGS_SHIFT) : lineFlags).text(categoryName);
@@ -489,10 +493,10 @@ export class Sales {
     const claims = marks.map((mark) => mark & CLAIMS_MAX);
     const confirmed = marks.map((mark) => (mark & CONFIRMED) !== 0);
     const returned = marks.map((mark) => (mark & RETURNED) !== 0);
-    let heldPool: Pool | undefined;
+    let heldPool: PoolReader | undefined;
     let extraFlags = indexWithFlags;
     const items = buildArray(reader.u8(), (): SaleItem => {
-      const pool = this.pools[reader.u16()];
+      const pool = this.inventory.pools[reader.u16()];
       const categoryIndex = reader.u16();
       invariant(pool?.spec.categories[categoryIndex] !== undefined, `sale ${slot}.${index} is of an event that is not here`);
       const price = reader.u32();

@@ -1,6 +1,7 @@
 import type { State } from '../handler';
 import type { Saved, SnapshotHeader, Tables } from '../snapshotHeader';
 import { Reversals } from './reversals';
+import type { RowIndexReader } from './rowIndex';
 import { Sales } from './sales';
 
 export interface SalesState {
@@ -8,14 +9,48 @@ export interface SalesState {
   readonly reversals: Reversals;
 }
 
-/** @param state is kept, because the currency is only known once slot 1 is applied */
+export interface SalesReader {
+  readonly sales: Readonly<
+    Pick<
+      Sales,
+      | 'count'
+      | 'first'
+      | 'corrections'
+      | 'read'
+      | 'readReportFields'
+      | 'find'
+      | 'findAll'
+      | 'findTicket'
+      | 'findByRequest'
+      | 'findReported'
+      | 'findKioskIfUnprinted'
+      | 'deriveRecordedId'
+      | 'isIdFrom'
+      | 'hasOfflineIdFrom'
+      | 'isPickUp'
+      | 'search'
+      | 'listMatchingRows'
+    >
+  > & {
+    readonly rowIndex: RowIndexReader<number>;
+    readonly shiftIndex: RowIndexReader<number>;
+    readonly replacements: Readonly<Sales['replacements']>;
+    readonly references: ReadonlyMap<number, string>;
+  };
+  readonly reversals: Readonly<Pick<Reversals, 'count' | 'read' | 'findBySale' | 'listBetween' | 'listCancelledAfterClose'>> & {
+    readonly rowIndex: RowIndexReader<number>;
+    readonly unpaid: Readonly<Reversals['unpaid']>;
+  };
+}
+
+/** Restores the sales and their reversals. They keep `state`, because the currency is only known once slot 1 is applied */
 export function restoreSales(
   { replacements, references }: SnapshotHeader,
   tables: Tables,
   state: Pick<State, 'inventory' | 'logTags' | 'venueSettings'>,
 ): SalesState {
   const getCurrency = () => state.venueSettings!.currency;
-  const sales = new Sales(state.inventory.pools, getCurrency, state.logTags, tables.sales, replacements, new Map(references));
+  const sales = new Sales(state.inventory, getCurrency, state.logTags, tables.sales, replacements, new Map(references));
   return { sales, reversals: new Reversals(tables.undone, (row) => sales.readReportFields(row)) };
 }
 

@@ -2,7 +2,7 @@ import type { KioskId, Slot } from '../../../../shared/ballot';
 import type { TicketCode } from '../../../../shared/domain/gate/codes';
 import type { HeldBackReserve } from '../../../../shared/domain/reserves/reserves';
 import type { KeyState } from '../../../../shared/domain/site/keys';
-import type { State } from '../handler';
+import type { StateReader } from '../handler';
 import { type Refused, refuse } from '../refusals';
 import { deriveReserveId, listEventNumbers } from '../reserves/reserves';
 import { findTicketIndex, listReplacements, listSecrets, type Sale } from '../sales/sales';
@@ -16,7 +16,7 @@ export function toSignerStanding(state: KeyState | 'unknown'): SignerStanding {
 }
 
 /** Returns a kiosk's standing according to the applied log. */
-export function findSignerStanding({ roster }: State, kiosk: KioskId): SignerStanding {
+export function findSignerStanding({ roster }: StateReader, kiosk: KioskId): SignerStanding {
   return toSignerStanding(roster.stateOf(kiosk));
 }
 
@@ -29,7 +29,12 @@ export function findSignerStanding({ roster }: State, kiosk: KioskId): SignerSta
  * and for those that were held back when a recovery left it behind.
  * @param standing the signer's standing, if the caller knows more than the log
  */
-export function checkSigner(state: State, code: TicketCode, signer: KioskId, standing = findSignerStanding(state, signer)): Refused | null {
+export function checkSigner(
+  state: StateReader,
+  code: TicketCode,
+  signer: KioskId,
+  standing = findSignerStanding(state, signer),
+): Refused | null {
   const sale = state.sales.findReported(code) ?? state.sales.find(code.sale);
   const reserve = state.reserves.get(deriveReserveId(code.sale));
   const heldBack = findHeldBackReserve(state, code);
@@ -50,7 +55,7 @@ export function checkSigner(state: State, code: TicketCode, signer: KioskId, sta
 }
 
 /** Returns a recovery's reserve if a ticket may be from a sale that was lost: its number is held back, and the log does not know the ticket. */
-export function findHeldBackReserve(state: State, ticket: Omit<TicketCode, 'secret'>): HeldBackReserve | undefined {
+export function findHeldBackReserve(state: StateReader, ticket: Omit<TicketCode, 'secret'>): HeldBackReserve | undefined {
   const { sale: id, event, number } = ticket;
   const heldBack = state.reserves.findHeldBack(event, number);
   if (heldBack === undefined || state.reserves.findByTicket(event, number)?.id === deriveReserveId(id)) return undefined;
@@ -61,7 +66,7 @@ export function findHeldBackReserve(state: State, ticket: Omit<TicketCode, 'secr
 
 /** Reports whether the log allows that `signer` printed this code before it left the site. */
 function mayHavePrinted(
-  state: State,
+  state: StateReader,
   sale: Sale,
   { event, number, secret }: TicketCode,
   signer: KioskId,

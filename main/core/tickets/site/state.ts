@@ -13,7 +13,7 @@ import { Roster } from './roster';
 const EPOCH_HASH_LENGTH = 32;
 const digestForEpoch = (value: unknown) => sha256(canonicalJson(value)).slice(0, EPOCH_HASH_LENGTH);
 
-export interface SiteState
+export interface SiteReader
   extends Readonly<
     Pick<
       Site,
@@ -29,6 +29,25 @@ export interface SiteState
       | 'kiosksDigest'
     >
   > {
+  readonly logTags: Readonly<Pick<LogTags, 'all' | 'find' | 'formatId' | 'isLost' | 'isOfOtherLog'>>;
+  readonly roster: Readonly<
+    Pick<
+      Roster,
+      | 'keys'
+      | 'enrolledKiosks'
+      | 'get'
+      | 'stateOf'
+      | 'isStolen'
+      | 'findRevocationSlot'
+      | 'findByKey'
+      | 'isJoining'
+      | 'isWithdrawn'
+      | 'state'
+    >
+  >;
+}
+
+export interface SiteState extends SiteReader {
   readonly logTags: LogTags;
   readonly roster: Roster;
   readonly site: Pick<Site, 'changeVenue' | 'setUpdates'>;

@@ -2,7 +2,7 @@ import type { ListCommand } from '../../../../shared/commands/gate/list.format';
 import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/gate/lists';
 import type { Random } from '../../../simulator/random';
 import type { CommandBody } from '../../engine';
-import type { ShopState } from '../shopState';
+import type { ShopReader } from '../shopReader';
 
 /** Returns the fields that name a made-up list. `key` is a hexadecimal digit. */
 export function fakeList(key: string, name = `List ${key}`) {
@@ -15,7 +15,7 @@ export function fakeDigests(codes: readonly number[]): string {
 }
 
 /** Generates the next step in the life of a list, or a scan of one of its codes. A list has up to `codeCount` codes. */
-export function drawListCommand(random: Random, { lists }: ShopState, eventIds: readonly string[], codeCount: number): CommandBody {
+export function drawListCommand(random: Random, { lists }: ShopReader, eventIds: readonly string[], codeCount: number): CommandBody {
   const current = lists.current.length > 0 && random.chance(0.9) ? random.pick(lists.current) : undefined;
   const fields = fakeList(current?.id[0] ?? random.pick([...'0123456789abcdef']), current?.name ?? random.pick(['Presale', 'Students']));
   const events = [...new Set([random.pick(eventIds), random.pick(eventIds)])];

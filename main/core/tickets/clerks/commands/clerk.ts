@@ -2,7 +2,7 @@ import { hasManagerPermission, managesClerks } from '../../../../../shared/api/a
 import type { ClerkCommand } from '../../../../../shared/commands/clerks/clerk.format';
 import type { ResetCodeCommand } from '../../../../../shared/commands/clerks/resetCode.format';
 import { type Clerk, MAX_CLERKS } from '../../../../../shared/domain/clerks/clerks';
-import type { CommandHandler, State } from '../../handler';
+import type { CommandHandler, StateReader } from '../../handler';
 import { type Refused, refuse } from '../../refusals';
 
 /** Adds or changes a clerk. Once a site has clerks, it always keeps at least one active manager. No manager has a trivial PIN. */
@@ -60,7 +60,7 @@ export const resetCode: CommandHandler<ResetCodeCommand> = {
 };
 
 /** Returns why the reset code with this hash may not set the PIN of the clerk `target`, or null if it may. */
-export function checkResetCode({ clerks, resetCodeHash }: State, hash: string, target: string): Refused | null {
+export function checkResetCode({ clerks, resetCodeHash }: StateReader, hash: string, target: string): Refused | null {
   if (hash !== resetCodeHash) return refuse('clerk', 'not_allowed', 'reset_code_wrong');
   const manager = clerks.get(target);
   return manager !== undefined && managesClerks(manager) ? null : refuse('clerk', 'not_allowed', 'reset_needs_manager');

@@ -4,9 +4,9 @@ import { MAX_PACKAGES, MAX_TICKETS_PER_BUY } from '../../../../../shared/constan
 import { findMissingLine, type PricedEvent } from '../../../../../shared/domain/events/packagePrices';
 import type { Namesake, PackageSpec } from '../../../../../shared/domain/events/packageSpec';
 import { countPackageTickets, isStillToCome } from '../../../../../shared/domain/events/packages';
-import type { CommandHandler, State } from '../../handler';
+import type { CommandHandler, StateReader } from '../../handler';
 import { checkOnSale, type Refused, refuse, refuseUnknownEvent } from '../../refusals';
-import type { Pool } from '../pool';
+import type { PoolReader } from '../state';
 
 /** Creates, changes or withdraws a package. `buy` sells it. */
 export const ticketPackage: CommandHandler<PackageCommand> = {
@@ -38,7 +38,7 @@ export const ticketPackage: CommandHandler<PackageCommand> = {
 };
 
 /** Returns a refusal if a package does not fit into one sale, or if its events don't have its tickets. */
-function checkPackage(state: State, spec: PackageSpec, namesakes?: readonly Namesake[]): Refused | null {
+function checkPackage(state: StateReader, spec: PackageSpec, namesakes?: readonly Namesake[]): Refused | null {
   const { inventory } = state;
   const size = countPackageTickets(spec);
   if (size > MAX_TICKETS_PER_BUY) return refuse('package', 'not_allowed', 'package_too_large', size, MAX_TICKETS_PER_BUY);
@@ -51,13 +51,18 @@ function checkPackage(state: State, spec: PackageSpec, namesakes?: readonly Name
   return checkCategories(state, { op: 'package', namesakes }, spec, listPoolsToCome(state, spec.events));
 }
 
-export function toPricedEvent({ spec, categories }: Pool): PricedEvent {
+export function toPricedEvent({ spec, categories }: PoolReader): PricedEvent {
   return { id: spec.id, categories };
 }
 
 type Checked = { readonly op: 'package' | 'buy'; readonly namesakes?: readonly Namesake[] | undefined };
 
-function checkCategories({ inventory }: State, { op, namesakes }: Checked, spec: PackageSpec, pools: readonly Pool[]): Refused | null {
+function checkCategories(
+  { inventory }: StateReader,
+  { op, namesakes }: Checked,
+  spec: PackageSpec,
+  pools: readonly PoolReader[],
+): Refused | null {
   for (const pool of pools) {
     const missing = findMissingLine(spec, toPricedEvent(pool), namesakes);
     if (missing === undefined) continue;
@@ -69,7 +74,7 @@ function checkCategories({ inventory }: State, { op, namesakes }: Checked, spec:
   return null;
 }
 
-function listPoolsToCome({ inventory, now }: State, events: readonly string[]): Pool[] {
+function listPoolsToCome({ inventory, now }: StateReader, events: readonly string[]): PoolReader[] {
   return events
     .map((id) => inventory.get(id)!)
     .filter(({ spec, isOnSale: open, isCancelled: cancelled, isPostponed }) =>
@@ -82,10 +87,10 @@ function listPoolsToCome({ inventory, now }: State, events: readonly string[]): 
  * because whoever pays for a season is owed those too.
  */
 export function resolvePackage(
-  state: State,
+  state: StateReader,
   command: BuyCommand,
   order: PackageOrder,
-): { readonly spec: PackageSpec; readonly pools: readonly Pool[] } | Refused {
+): { readonly spec: PackageSpec; readonly pools: readonly PoolReader[] } | Refused {
   const { inventory } = state;
   const spec = state.packages.get(order.package);
   if (spec === undefined) return refuse('buy', 'unknown_package', 'unknown_package', order.package);

@@ -6,7 +6,8 @@ import type { TicketCode } from '../../../../../shared/domain/gate/codes';
 import type { ReconciliationNote } from '../../../../../shared/domain/reserves/reserves';
 import type { Admission } from '../../../../../shared/domain/sales/sales';
 import type { Pool } from '../../events/pool';
-import type { CommandHandler, State } from '../../handler';
+import type { PoolReader } from '../../events/state';
+import type { CommandHandler, State, StateReader } from '../../handler';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../../reserves/reserves';
 import { SaleMatcher } from '../../sales/saleRow';
@@ -52,7 +53,7 @@ type SaleScan = Scan & { readonly sale: string };
 /** A ticket of a sale, or a code of a guest list. From here on, the same rules hold for both. */
 export interface FoundTicket {
   readonly ok: true;
-  readonly pool: Pool;
+  readonly pool: PoolReader;
   /** Where `Admissions` marks the ticket as used. It is null for a code of a list. */
   readonly key: TicketKey | null;
   /** The refusal to give if the ticket was refunded, its sale was cancelled, or its code was removed from its list; null if it is valid. */
@@ -89,13 +90,13 @@ export function applyScan(state: State, command: AdmitCommand, ticket: FoundTick
 }
 
 /** Reports whether a scan counts for its ticket now, unless the ticket's other scans stand in the way. */
-export function isInForce(state: State, ticket: FoundTicket, command: AdmitCommand): boolean {
+export function isInForce(state: StateReader, ticket: FoundTicket, command: AdmitCommand): boolean {
   const isReport = command.offline !== undefined;
   if (isReport && precedesRevalidation(ticket.pool, command)) return false;
   return command.action !== 'in' || checkMayEnter(state, ticket, command, isReport) === null;
 }
 
-export function lookUpScan(state: State, scan: Scan, readSales?: ReadSales): FoundTicket | Refused {
+export function lookUpScan(state: StateReader, scan: Scan, readSales?: ReadSales): FoundTicket | Refused {
   return isOfSale(scan) ? (checkScanSigner(state, scan) ?? findTicket(state, scan, readSales)) : findListCode(state, scan);
 }
 
@@ -154,10 +155,10 @@ export function acceptScan(state: State, ticket: FoundTicket, command: AdmitComm
 }
 
 /** Adds a scan to a ticket's scans, and brings the number of people inside up to date. */
-export function recordScan(state: State, pool: Pool, ticket: TicketId, scan: RecordedScan): void {
+export function recordScan(state: State, pool: PoolReader, ticket: TicketId, scan: RecordedScan): void {
   const scans = state.scans.list(ticket);
   state.scans.add(ticket, scan);
-  pool.countScan(countInside([...scans, scan]) - countInside(scans));
+  state.inventory.edit(pool).countScan(countInside([...scans, scan]) - countInside(scans));
 }
 
 export function toRecordedScan(command: AdmitCommand, slot: Slot, knownSlot: Slot | null): RecordedScan {
@@ -166,12 +167,12 @@ export function toRecordedScan(command: AdmitCommand, slot: Slot, knownSlot: Slo
   return { action, slot, at, kiosk, clerk, ...(manual && { manual }), knownSlot, isValid: true, ...(byCount && { byCount }) };
 }
 
-function identifyScan(pool: Pool, { sale, list, number, secret = 0 }: Scan): TicketId {
+function identifyScan(pool: PoolReader, { sale, list, number, secret = 0 }: Scan): TicketId {
   return identifyTicket(pool, { sale: sale && toTicketSaleId(sale, secret), list, number });
 }
 
 /** Returns the pool of a sold ticket, and the id under which its scans are recorded. */
-export function identifySoldTicket(sale: Sale, ticketIndex: number): { readonly pool: Pool; readonly id: TicketId } {
+export function identifySoldTicket(sale: Sale, ticketIndex: number): { readonly pool: PoolReader; readonly id: TicketId } {
   const { pool, tickets } = selectTickets(sale, [ticketIndex]).items[0]!;
   return { pool, id: identifyTicket(pool, { sale: toTicketSaleId(formatSaleId(sale), sale.secret), number: tickets[0]! }) };
 }
@@ -185,7 +186,7 @@ export interface Visit extends Admission {
 }
 
 /** Returns the last entry of a sold ticket, or null if it is unused. */
-export function findVisit(state: State, sale: Sale, ticketIndex: number): Visit | null {
+export function findVisit(state: StateReader, sale: Sale, ticketIndex: number): Visit | null {
   const admission = state.admissions.find({ sale: sale.row, ticketIndex });
   if (admission === null) return null;
   const last = orderValidScans(state.scans.list(identifySoldTicket(sale, ticketIndex).id)).at(-1);
@@ -210,7 +211,7 @@ export function revalidateTickets(state: State, pool: Pool, slot: Slot): void {
 }
 
 /** Reports whether an offline gate made a scan before the event's tickets were made valid again. Such a scan must not use a ticket up. */
-function precedesRevalidation({ revalidation }: Pool, { issued, at }: AdmitCommand): boolean {
+function precedesRevalidation({ revalidation }: PoolReader, { issued, at }: AdmitCommand): boolean {
   return revalidation !== undefined && issued < revalidation.slot && at < revalidation.at;
 }
 
@@ -218,7 +219,7 @@ function precedesRevalidation({ revalidation }: Pool, { issued, at }: AdmitComma
  * Decides whether an offline gate accepts a scan, without changing the state. The caller must have verified the code's signature.
  * @param earlierScans the scans of this event and ticket number that are not in the applied log yet, oldest first
  */
-export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly OwnScan[]): AdmitResult | Refused {
+export function checkOfflineScan(state: StateReader, scan: Scan, earlierScans: readonly OwnScan[]): AdmitResult | Refused {
   const [found, ownScans] = isOfSale(scan)
     ? findTicketOffline(state, scan, earlierScans)
     : [findListCode(state, scan, earlierScans), earlierScans];
@@ -238,7 +239,11 @@ export function withOwnScans(logged: readonly RecordedScan[], ownScans: readonly
  * The gate's log may be out of date, so two kinds of unknown ticket are admitted: a ticket that was sold after the last applied slot, and a
  * code with an unknown secret, which may be a replacement that was issued during the outage.
  */
-function findTicketOffline(state: State, scan: SaleScan, earlierScans: readonly OwnScan[]): [FoundTicket | Refused, readonly OwnScan[]] {
+function findTicketOffline(
+  state: StateReader,
+  scan: SaleScan,
+  earlierScans: readonly OwnScan[],
+): [FoundTicket | Refused, readonly OwnScan[]] {
   const { sale, event, number, signer } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && !state.logTags.isLost(sale) && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
@@ -264,7 +269,7 @@ function isOfSale<S extends Scan>(scan: S): scan is S & SaleScan {
   return scan.sale !== undefined;
 }
 
-function checkScanSigner(state: State, { signer, sale, event, number, secret = 0 }: SaleScan): Refused | null {
+function checkScanSigner(state: StateReader, { signer, sale, event, number, secret = 0 }: SaleScan): Refused | null {
   return signer === undefined ? null : checkSigner(state, { sale, event, number, secret }, signer);
 }
 
@@ -279,14 +284,14 @@ function toAdmitResult({ pool, resultFields, scans }: FoundTicket, scan: Scan, s
  * Reports whether a code has a secret that the applied log does not know. Such a code is forged, was issued after the last applied
  * slot, or was lost in a recovery.
  */
-export function hasUnknownSecret(state: State, { sale, event, number, secret }: Pick<SaleScan, keyof TicketCode>): boolean {
+export function hasUnknownSecret(state: StateReader, { sale, event, number, secret }: Pick<SaleScan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
   if (findHeldBackReserve(state, { sale, event, number }) !== undefined) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
 /** Returns why a gate must refuse a scan, or null if it may accept it. */
-export function checkScan(state: State, ticket: FoundTicket, scan: Scan): Refused | null {
+export function checkScan(state: StateReader, ticket: FoundTicket, scan: Scan): Refused | null {
   const { action, clerk, at, manager } = scan;
   const { pool, reversalRefusal, scans } = ticket;
   const valid = orderValidScans(scans);
@@ -314,7 +319,7 @@ export function checkScan(state: State, ticket: FoundTicket, scan: Scan): Refuse
  * Returns why a ticket does not admit anybody, whatever its own scans are, or null.
  * @param isReport true if an offline gate has already decided the scan
  */
-function checkMayEnter(state: State, ticket: FoundTicket, { event, gate, at }: Scan, isReport: boolean): Refused | null {
+function checkMayEnter(state: StateReader, ticket: FoundTicket, { event, gate, at }: Scan, isReport: boolean): Refused | null {
   const { pool, reversalRefusal, otherEntry } = ticket;
   if (reversalRefusal !== null) return reversalRefusal;
   const { spec, isCancelled, isPostponed } = pool;
@@ -327,7 +332,7 @@ function checkMayEnter(state: State, ticket: FoundTicket, { event, gate, at }: S
   return otherEntry && refuseUsed(pool, otherEntry);
 }
 
-function refuseUsed({ spec }: Pool, first: Admission): Refused {
+function refuseUsed({ spec }: PoolReader, first: Admission): Refused {
   return { ...refuse('admit', 'already_used', 'used_before', spec.name, first.kiosk), first };
 }
 
@@ -350,7 +355,7 @@ function withdrawAlarm({ reserves }: State, ticket: AdmitCommand, entries: reado
 }
 
 /** Looks up a code of a guest list. The gate has found its number by its digest, which the log can't check. */
-function findListCode(state: State, scan: Scan, ownScans: readonly OwnScan[] = []): FoundTicket | Refused {
+function findListCode(state: StateReader, scan: Scan, ownScans: readonly OwnScan[] = []): FoundTicket | Refused {
   const { event, number } = scan;
   const list = state.lists.get(scan.list!);
   const isOfList = list?.events.some((other) => other.event === event) && state.lists.hasNumber(list.id, number);
@@ -374,7 +379,7 @@ function findListCode(state: State, scan: Scan, ownScans: readonly OwnScan[] = [
 }
 
 /** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
-function findTicket(state: State, scan: SaleScan, readSales?: ReadSales): FoundTicket | Refused {
+function findTicket(state: StateReader, scan: SaleScan, readSales?: ReadSales): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
   if (findHeldBackReserve(state, scan) !== undefined) return toUnreportedTicket(state, scan);
   const sale = readSales?.get(secret) ?? state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
@@ -404,7 +409,7 @@ function findTicket(state: State, scan: SaleScan, readSales?: ReadSales): FoundT
  * Looks up a ticket that was sold offline and is not reported yet. Its number must be in the reserve that its sale id refers to. The log
  * does not know the sale's secret yet, so only the code's signature shows that the ticket is genuine.
  */
-function findUnreportedTicket(state: State, scan: SaleScan): FoundTicket | Refused {
+function findUnreportedTicket(state: StateReader, scan: SaleScan): FoundTicket | Refused {
   const { sale, event, number } = scan;
   const reserve = state.reserves.get(deriveReserveId(sale));
   if (reserve === undefined || !listEventNumbers(reserve, event).includes(number)) return refuseUnknownSale('admit', sale);
@@ -413,12 +418,12 @@ function findUnreportedTicket(state: State, scan: SaleScan): FoundTicket | Refus
 }
 
 /** Builds the lookup result for a ticket whose sale is not in the applied log. The event must exist. */
-function toUnreportedTicket(state: State, scan: SaleScan): FoundTicket {
+function toUnreportedTicket(state: StateReader, scan: SaleScan): FoundTicket {
   const key = deriveUnreportedKey(state, scan.event, scan.number);
   return { ...readScans(state, scan, key), reversalRefusal: null, resultFields: { check: null, unreported: true } };
 }
 
-function readScans(state: State, scan: SaleScan, key: TicketKey): Omit<FoundTicket, 'reversalRefusal' | 'resultFields'> {
+function readScans(state: StateReader, scan: SaleScan, key: TicketKey): Omit<FoundTicket, 'reversalRefusal' | 'resultFields'> {
   const { event, number } = scan;
   const pool = state.inventory.get(event)!;
   const scans = state.scans.list(identifyScan(pool, scan));
@@ -431,7 +436,7 @@ function readScans(state: State, scan: SaleScan, key: TicketKey): Omit<FoundTick
  * Returns the admission key of a ticket whose sale is not reported yet. Such a sale has no row, so the key is derived from the event and
  * the ticket number, in a range above all row numbers.
  */
-export function deriveUnreportedKey({ inventory }: State, event: string, number: number): TicketKey {
+export function deriveUnreportedKey({ inventory }: StateReader, event: string, number: number): TicketKey {
   return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
@@ -444,20 +449,20 @@ export function toProofKey(unreportedKey: TicketKey): TicketKey {
 }
 
 /** Reports whether a gate has admitted this ticket number while the ticket's offline sale is still unreported. */
-export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
+export function wasAdmittedUnreported(state: StateReader, event: string, number: number): boolean {
   const key = deriveUnreportedKey(state, event, number);
   return (state.admissions.find(key) ?? state.admissions.find(toProofKey(key))) !== null;
 }
 
 /** Returns the numbers of an event for which `wasAdmittedUnreported` is true. A number may be listed more than once. */
-export function listAdmittedUnreported(state: State, event: string): number[] {
+export function listAdmittedUnreported(state: StateReader, event: string): number[] {
   const base = deriveUnreportedKey(state, event, 0).sale;
   const numbers = state.admissions.listKeys(base + 1, base + MAX_CAPACITY).map(({ sale }) => sale - base);
   return numbers.filter((number) => wasAdmittedUnreported(state, event, number));
 }
 
 /** Returns the admissions of the tickets whose sales the log lacks, because they are unreported or were lost in a recovery. */
-export function listUnreportedAdmissions(state: State): { event: string; number: number; admission: Admission }[] {
+export function listUnreportedAdmissions(state: StateReader): { event: string; number: number; admission: Admission }[] {
   return state.inventory.ids.flatMap((event) =>
     [...new Set(listAdmittedUnreported(state, event))].flatMap((number) => {
       const admission = state.admissions.find(deriveUnreportedKey(state, event, number));
@@ -470,7 +475,7 @@ export function listUnreportedAdmissions(state: State): { event: string; number:
  * If a ticket number was sold twice, the two tickets together admit only one person. Returns the admission of whichever ticket was used, or
  * null if neither was. Refunded tickets are ignored.
  */
-function findDuplicateAdmission({ reserves, sales, admissions }: State, event: string, number: number): Admission | null {
+function findDuplicateAdmission({ reserves, sales, admissions }: StateReader, event: string, number: number): Admission | null {
   const ids = reserves.alarms.flatMap(({ note }) =>
     note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
   );

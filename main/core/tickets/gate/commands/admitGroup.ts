@@ -14,7 +14,7 @@ import {
   toScans,
 } from '../../../../../shared/commands/gate/admit.format';
 import { countIdChecks } from '../../../../../shared/domain/gate/groups';
-import type { ChoosingHandler, State } from '../../handler';
+import type { ChoosingHandler, State, StateReader } from '../../handler';
 import { type Refused, refuse } from '../../refusals';
 import { applyMove, findMove, listMembers, matchExits, mayMove } from '../countedEntries';
 import { findLastEntry, findUndoneEntry, orderScans, orderValidScans } from '../scans';
@@ -71,7 +71,7 @@ function applyGroup(state: State, command: GroupCommand, slot: Slot): Verdict {
  * Decides a group at an offline gate. Returns the result, and the command to report, whose `tickets` are exactly those that were accepted.
  * @param check decides the scan of one ticket
  */
-export function checkOfflineGroup(state: State, command: GroupCommand, check: (scan: AdmitCommand) => Verdict) {
+export function checkOfflineGroup(state: StateReader, command: GroupCommand, check: (scan: AdmitCommand) => Verdict) {
   const choice = choose(state, command, check);
   if ('ok' in choice) return { command, result: choice };
   const numbers = new Set(choice.chosen.map(({ number }) => number));
@@ -83,7 +83,7 @@ export function checkOfflineGroup(state: State, command: GroupCommand, check: (s
 
 /** Chooses the tickets that a command takes, given the verdict on each. A count is admitted whole or not at all. */
 function choose<Accepted extends { readonly ok: true }>(
-  { inventory }: State,
+  { inventory }: StateReader,
   command: GroupCommand,
   judge: (scan: AdmitCommand) => Accepted | Refused,
 ): { chosen: Accepted[]; left?: number } | Refused {

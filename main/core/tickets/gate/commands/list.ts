@@ -2,8 +2,8 @@ import type { ListCommand, ListResult } from '../../../../../shared/commands/gat
 import { LIST_CODES_MAX, MAX_LISTS } from '../../../../../shared/constants';
 import { isOver } from '../../../../../shared/domain/events/eventTimes';
 import { type GuestList, LIST_DIGEST_LENGTH, type ListEvent } from '../../../../../shared/domain/gate/lists';
-import type { Pool } from '../../events/pool';
-import type { ChoosingHandler, State } from '../../handler';
+import type { PoolReader } from '../../events/state';
+import type { ChoosingHandler, State, StateReader } from '../../handler';
 import { type Refused, refuse, refuseUnknownEvent } from '../../refusals';
 import { checkAvailability, type Demand, recallIfNeeded } from '../../reserves/commands/recall';
 import { listEventIds } from '../guestLists';
@@ -128,7 +128,7 @@ function countInheritedPlaces({ events }: GuestList, event: string): number {
  * @param current is undefined for a new list
  * @param replaced the list that a new one replaces
  */
-export function checkListPlan(state: State, current: GuestList | undefined, plan: ListPlan, replaced?: GuestList): Refused | null {
+export function checkListPlan(state: StateReader, current: GuestList | undefined, plan: ListPlan, replaced?: GuestList): Refused | null {
   const refusal = checkEvents(state, plan.events);
   if (refusal !== null) return refusal;
   const demands = listDemands(state, current, planEvents(state, current, plan)).map((demand) =>
@@ -159,28 +159,28 @@ export function forceListPlan(state: State, current: GuestList, plan: Omit<ListP
 }
 
 /** Returns those of a list's code numbers with which somebody has entered an event. */
-export function listUsedNumbers(state: State, list: string, event: string, numbers: readonly number[]): readonly number[] {
+export function listUsedNumbers(state: StateReader, list: string, event: string, numbers: readonly number[]): readonly number[] {
   const pool = state.inventory.get(event)!;
   if (!pool.hasScans) return [];
   return numbers.filter((number) => hasEntry(state.scans.list(identifyTicket(pool, { list, number }))));
 }
 
 /** Gives a list one more place of an event, even if that overbooks it. A list that is only counted gets none. */
-export function addListPlace({ lists }: State, pool: Pool, id: string): void {
+export function addListPlace({ lists, inventory }: State, pool: PoolReader, id: string): void {
   const current = lists.get(id)!;
   if (!current.takesPlaces) return;
-  pool.addListPlaces(1);
+  inventory.edit(pool).addListPlaces(1);
   const events = current.events.map((old) => (old.event === pool.spec.id ? { ...old, places: old.places + 1 } : old));
   lists.set({ ...current, events });
 }
 
-function checkEvents({ inventory }: State, events: readonly string[]): Refused | null {
+function checkEvents({ inventory }: StateReader, events: readonly string[]): Refused | null {
   const unknownEvent = events.find((event) => inventory.get(event) === undefined);
   return unknownEvent === undefined ? null : refuseUnknownEvent('list', unknownEvent, inventory.ids);
 }
 
 /** Returns the figures of the events that a list has had so far, in their order, and then of its new ones. */
-function planEvents(state: State, current: GuestList | undefined, { events, takesPlaces, count, isListed }: ListPlan): ListEvent[] {
+function planEvents(state: StateReader, current: GuestList | undefined, { events, takesPlaces, count, isListed }: ListPlan): ListEvent[] {
   const unlisted = current !== undefined && takesPlaces ? state.lists.listNumbers(current.id).filter((number) => !isListed(number)) : [];
   return [...new Set([...(current?.events ?? []).map(({ event }) => event), ...events])].map((event) => {
     const { spec, isCancelled, isPostponed } = state.inventory.get(event)!;
@@ -197,14 +197,14 @@ function planEvents(state: State, current: GuestList | undefined, { events, take
 }
 
 /** Returns how many more places each event must give. The number is negative if it gets some back. */
-function listDemands({ inventory }: State, current: GuestList | undefined, events: readonly ListEvent[]): Demand[] {
+function listDemands({ inventory }: StateReader, current: GuestList | undefined, events: readonly ListEvent[]): Demand[] {
   return events.map(({ event, places }, index) => {
     const pool = inventory.get(event)!;
     return { pool, n: places - (current?.events[index]?.places ?? 0), available: pool.available };
   });
 }
 
-function checkPlaces(state: State, command: Pick<ListCommand, 'op' | 'without'>, demands: readonly Demand[]): Refused | null {
+function checkPlaces(state: StateReader, command: Pick<ListCommand, 'op' | 'without'>, demands: readonly Demand[]): Refused | null {
   for (const demand of demands) {
     const remaining = checkAvailability(state, command, demand)?.remaining;
     if (remaining === undefined) continue;
@@ -215,5 +215,5 @@ function checkPlaces(state: State, command: Pick<ListCommand, 'op' | 'without'>,
 }
 
 function takePlaces(state: State, current: GuestList, events: readonly ListEvent[]): void {
-  for (const { pool, n } of listDemands(state, current, events)) pool.addListPlaces(n);
+  for (const { pool, n } of listDemands(state, current, events)) state.inventory.edit(pool).addListPlaces(n);
 }

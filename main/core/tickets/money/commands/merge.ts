@@ -3,14 +3,17 @@ import type { Slot } from '../../../../../shared/ballot';
 import type { MergeCommand } from '../../../../../shared/commands/handIn/merge.format';
 import type { FactOf } from '../../../../../shared/domain/handIn/facts';
 import { countChecks } from '../../../../../shared/domain/money/bankChecks';
-import type { State } from '../../handler';
+import type { State, StateReader } from '../../handler';
 import { resolvePayment } from '../../sales/commands/buy';
 import { computeTotal, formatSaleId } from '../../sales/sales';
 import { listChecks, toCheckChange } from '../bankChecks';
 import { toTransaction } from '../shifts';
 
 /** Returns the number that this log has for the shift that a kiosk has opened at that time. */
-export function findShiftNumber({ shifts }: State, { kiosk, openedAt }: Pick<FactOf<'shift'>, 'kiosk' | 'openedAt'>): number | undefined {
+export function findShiftNumber(
+  { shifts }: StateReader,
+  { kiosk, openedAt }: Pick<FactOf<'shift'>, 'kiosk' | 'openedAt'>,
+): number | undefined {
   return shifts.listSpans().find((span) => span.kiosk === kiosk && span.openedAt === openedAt)?.shift;
 }
 

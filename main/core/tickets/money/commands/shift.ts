@@ -1,7 +1,7 @@
 import type { RecountCommand } from '../../../../../shared/commands/money/recount.format';
 import type { ShiftAction, ShiftCommand } from '../../../../../shared/commands/money/shift.format';
 import { type CheckCount, countChecks } from '../../../../../shared/domain/money/bankChecks';
-import type { ChoosingHandler, CommandHandler, State } from '../../handler';
+import type { ChoosingHandler, CommandHandler, StateReader } from '../../handler';
 import { listChecks } from '../bankChecks';
 
 export const shift: ChoosingHandler<ShiftCommand, { readonly action: ShiftAction }> = {
@@ -23,7 +23,7 @@ export const recount: CommandHandler<RecountCommand> = {
 };
 
 /** A check that is not named is missing, so that no count can pass one over. */
-function tickOff(state: State, { shift: number, checks }: Pick<RecountCommand, 'shift' | 'checks'>): CheckCount | undefined {
+function tickOff(state: StateReader, { shift: number, checks }: Pick<RecountCommand, 'shift' | 'checks'>): CheckCount | undefined {
   const view = state.shifts.view(number);
   return view === null ? undefined : countChecks(listChecks(state, view), checks);
 }

@@ -1,7 +1,7 @@
 import type { Command } from '../../../../../shared/commands';
 import type { Reserve } from '../../../../../shared/domain/reserves/reserves';
-import type { Pool } from '../../events/pool';
-import type { State } from '../../handler';
+import type { PoolReader } from '../../events/state';
+import type { State, StateReader } from '../../handler';
 import { type Refused, refuse } from '../../refusals';
 import { listEventNumbers } from '../reserves';
 
@@ -10,7 +10,7 @@ export type RecallingCommand = Extract<Command, { op: 'buy' | 'hold' | 'list' | 
 
 /** The tickets that a command needs from one event's pool. */
 export interface Demand {
-  readonly pool: Pool;
+  readonly pool: PoolReader;
   /** The number of tickets needed. */
   readonly n: number;
   /** The number of tickets that the pool can supply without recalling reserves. */
@@ -19,7 +19,7 @@ export interface Demand {
 
 /** Returns a refusal if there are too few tickets even after recalling all reachable reserves, or null if there are enough. */
 export function checkAvailability(
-  state: State,
+  state: StateReader,
   { op, without = [] }: Pick<RecallingCommand, 'op' | 'without'>,
   { pool, n, available }: Demand,
 ): Refused | null {
@@ -44,7 +44,7 @@ export function checkAvailability(
 export function recallIfNeeded(state: State, { op }: RecallingCommand, demands: readonly Demand[]): Refused | null {
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;
-  for (const pool of pools) pool.recall(state.now);
+  for (const pool of pools) state.inventory.edit(pool).recall(state.now);
   state.inventory.updateDeadline();
   return refuseAsLent(op, listReservesForPools(state, pools));
 }
@@ -54,6 +54,6 @@ export function refuseAsLent(op: RecallingCommand['op'], reserves: readonly Rese
   return { ...refuse(op, 'lent', 'lent'), reserves: reserves.map(({ id }) => id) };
 }
 
-function listReservesForPools({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
+function listReservesForPools({ reserves }: StateReader, pools: readonly PoolReader[]): readonly Reserve[] {
   return reserves.open.filter((reserve) => pools.some(({ spec }) => listEventNumbers(reserve, spec.id).length > 0));
 }

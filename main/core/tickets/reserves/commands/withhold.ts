@@ -6,8 +6,8 @@ import type { TicketNumbers } from '../../../../../shared/domain/reserves/reserv
 import { type Doubt, type EventRanges, WITHHOLD_RANGES_MAX } from '../../../../../shared/domain/reserves/withheld';
 import { supports } from '../../../../../shared/domain/site/features';
 import { countNumbers, intersectRanges, joinRanges, type Range, subtractRanges, takeFirst } from '../../collections/ranges';
-import type { Pool } from '../../events/pool';
-import type { CommandHandler, State } from '../../handler';
+import type { PoolReader } from '../../events/state';
+import type { CommandHandler, State, StateReader } from '../../handler';
 import { refuse } from '../../refusals';
 import { listEventNumbers } from '../reserves';
 
@@ -25,7 +25,7 @@ export const withhold: CommandHandler<WithholdCommand> = {
  * Returns the actions that withhold these numbers, in any order and with any repeats. There are none for what is already withheld for this
  * reason, for events that the log lacks, or while its command version is too old.
  */
-export function planWithholding(state: State, doubt: Doubt, numbers: readonly TicketNumbers[]): ActionOf<'take'>[] {
+export function planWithholding(state: StateReader, doubt: Doubt, numbers: readonly TicketNumbers[]): ActionOf<'take'>[] {
   if (!supports(state, 'withholding')) return [];
   const items = numbers.map(({ event, tickets }) => ({ event, ranges: toSingles(tickets) }));
   const rows = listNew(state, doubt, items).flatMap(({ pool, ranges }) => ranges.map((range) => ({ event: pool.spec.id, range })));
@@ -37,7 +37,7 @@ export function planWithholding(state: State, doubt: Doubt, numbers: readonly Ti
 }
 
 /** Returns those of these numbers that a kiosk could sell, from the pool or from a reserve, up to `n`. Those of the pool come first. */
-export function findSellable({ reserves }: State, pool: Pool, ranges: readonly Range[], n: number): Range[] {
+export function findSellable({ reserves }: StateReader, pool: PoolReader, ranges: readonly Range[], n: number): Range[] {
   const free = pool.findNextFree(ranges, n);
   const lent = joinRanges(toSingles(reserves.open.flatMap((reserve) => listEventNumbers(reserve, pool.spec.id))));
   return joinRanges([...free, ...takeFirst(intersectRanges(lent, ranges), n - countNumbers(free), false)]);
@@ -48,15 +48,16 @@ function take(state: State, { doubt, items }: ActionOf<'take'>, slot: Slot, inde
   const taken = listNew(state, doubt, items).map(({ pool, ranges }) => {
     const numbers = doubt.kind === 'outvoted' ? limit(state, pool, ranges) : ranges;
     const proposed = subtractRanges(ranges, numbers);
-    pool.withheld.add({ id, since: state.now, doubt, numbers, proposed, released: [] });
-    pool.applyWithheld();
+    const edited = state.inventory.edit(pool);
+    edited.withheld.add({ id, since: state.now, doubt, numbers, proposed, released: [] });
+    edited.applyWithheld();
     return { event: pool.spec.id, ranges: numbers, rest: countNumbers(proposed) };
   });
   return toResult('take', id, doubt, taken, slot);
 }
 
 /** Chooses what fits into the bound for an outvoted kiosk: first the numbers that would be sold next. */
-function limit(state: State, pool: Pool, ranges: readonly Range[]): Range[] {
+function limit(state: StateReader, pool: PoolReader, ranges: readonly Range[]): Range[] {
   const room = pool.withheld.countRoom(pool.remaining);
   const sellable = findSellable(state, pool, ranges, room);
   return joinRanges([...sellable, ...takeFirst(subtractRanges(ranges, sellable), room - countNumbers(sellable), false)]);
@@ -99,7 +100,7 @@ function toResult(
   return { ok: true, op: 'withhold', kind, withheld, doubt, numbers, rest: parts.reduce((sum, { rest }) => sum + rest, 0), slot };
 }
 
-function listNew({ inventory }: State, doubt: Doubt, items: readonly EventRanges[]): { pool: Pool; ranges: Range[] }[] {
+function listNew({ inventory }: StateReader, doubt: Doubt, items: readonly EventRanges[]): { pool: PoolReader; ranges: Range[] }[] {
   return groupBy(items, ({ event }) => event).flatMap((group) => {
     const pool = inventory.get(group[0]!.event);
     const named = group.flatMap((item) => item.ranges);

@@ -15,7 +15,8 @@ import { supports } from '../../../../../shared/domain/site/features';
 import { formatMoney, type MoneyFormat } from '../../../../../shared/i18n/formatters';
 import { resolvePackage, toPricedEvent } from '../../events/commands/package';
 import type { Pool } from '../../events/pool';
-import type { ChoosingHandler, State } from '../../handler';
+import type { PoolReader } from '../../events/state';
+import type { ChoosingHandler, State, StateReader } from '../../handler';
 import { checkRoomForCheck } from '../../money/bankChecks';
 import { toTransaction } from '../../money/shifts';
 import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../../refusals';
@@ -61,7 +62,7 @@ export const buy: ChoosingHandler<BuyCommand, { readonly items: readonly BuyItem
       shifts.checkOpen('buy', shift) ?? checkRoomForCheck(state, 'buy', shift, payment) ?? recallIfNeeded(state, command, demands);
     if (refusal !== null) return refusal;
     const fromHold = heldTickets === null ? undefined : takeFromHold(state, heldTickets.pool, heldTickets.hold, quantities);
-    const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: line.pool.take(n, line.categoryIndex) }));
+    const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: inventory.edit(line.pool).take(n, line.categoryIndex) }));
     const remaining = items[0]!.pool.remaining;
     const tag = state.logTags.find(slot);
     const sale: NewSale = {
@@ -102,7 +103,7 @@ type OrderLine = Omit<SaleItem, 'tickets'> & { readonly n: number };
 
 /** The packages and items of a buy, resolved to pools and current prices. */
 interface Order {
-  readonly quantities: ReadonlyMap<Pool, number>;
+  readonly quantities: ReadonlyMap<PoolReader, number>;
   /** The lines of each package, and then one line for each item of the buy. */
   readonly lines: readonly OrderLine[];
   /** The total price in cents. */
@@ -111,7 +112,7 @@ interface Order {
 }
 
 /** Resolves a buy, and refuses it if an event, a category or a package is not on sale, or if comps lack a name. */
-export function resolveOrder(state: State, command: BuyCommand): Order | Refused {
+export function resolveOrder(state: StateReader, command: BuyCommand): Order | Refused {
   const { inventory } = state;
   const lines: OrderLine[] = [];
   const packages: SoldPackage[] = [];
@@ -119,7 +120,7 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
     const found = resolvePackage(state, command, order);
     if ('ok' in found) return found;
     const { id, name, price, tickets } = found.spec;
-    const indexOf = (pool: Pool, line: PackageLine) => pool.indexOf(findPrice(toPricedEvent(pool), line, command.namesakes)!.id);
+    const indexOf = (pool: PoolReader, line: PackageLine) => pool.indexOf(findPrice(toPricedEvent(pool), line, command.namesakes)!.id);
     const singly = found.pools.flatMap((pool) => tickets.map((line) => toLine(pool, indexOf(pool, line), line.n)));
     if (countTickets(lines) + order.n * countTickets(singly) + countTickets(command.items) > MAX_TICKETS_PER_BUY)
       return refuse('buy', 'not_allowed', 'packages_too_many', MAX_TICKETS_PER_BUY);
@@ -148,7 +149,7 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
   const { expectsTickets } = command;
   if (expectsTickets !== undefined && expectsTickets !== countTickets(lines))
     return refuse('buy', 'price_changed', 'package_changed', countTickets(lines), expectsTickets);
-  const quantities = new Map<Pool, number>();
+  const quantities = new Map<PoolReader, number>();
   for (const { pool, n } of lines) quantities.set(pool, (quantities.get(pool) ?? 0) + n);
   const total = lines.reduce((sum, { price, n }) => sum + price * n, 0);
   const heldFor = command.hold === undefined ? undefined : inventory.findHold(command.hold)?.hold.for;
@@ -162,7 +163,7 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
 }
 
 /** Returns a line at the category's ordinary price. */
-function toLine(pool: Pool, categoryIndex: number, n: number): OrderLine {
+function toLine(pool: PoolReader, categoryIndex: number, n: number): OrderLine {
   const { price, name, comp } = pool.spec.categories[categoryIndex]!;
   return { pool, categoryIndex, categoryName: name, price, isComp: comp, n };
 }

@@ -4,7 +4,7 @@ import type { ReconciliationNote } from '../../../../../shared/domain/reserves/r
 import { identifySoldTicket, recordScan } from '../../gate/commands/admit';
 import { applyMove, countEntries, findMove, listMembers, toRemoval } from '../../gate/countedEntries';
 import { findLastEntry, orderValidScans, type RecordedScan } from '../../gate/scans';
-import type { State } from '../../handler';
+import type { State, StateReader } from '../../handler';
 import { toRefund, toTransaction } from '../../money/shifts';
 import { type HandOver, isClaimedHere } from '../pickUps';
 import { formatSaleId, type Sale, selectTickets } from '../sales';
@@ -14,7 +14,7 @@ type HandedInAdmission = SaleHistory['admissions'][number];
 type HandedInReversal = SaleHistory['reversals'][number];
 
 /** Returns the refunds, admissions and hand-over in another log's history of a sale that would change this state. */
-export function findNewHistory(state: State, sale: Sale, { reversals, admissions, handOver }: SaleHistory): SaleHistory {
+export function findNewHistory(state: StateReader, sale: Sale, { reversals, admissions, handOver }: SaleHistory): SaleHistory {
   const isValid = (ticketIndex: number) => sale.returned[ticketIndex] === false;
   // Reports subtract a cancelled sale as a whole. And whoever got its tickets here has paid for them.
   const mayCancel = () => !sale.returned.includes(true) && isUnissued(state, sale);
@@ -29,7 +29,7 @@ export function findNewHistory(state: State, sale: Sale, { reversals, admissions
   };
 }
 
-function isNewAdmission(state: State, sale: Sale, { ticketIndex, kiosk, at, byCount }: HandedInAdmission): boolean {
+function isNewAdmission(state: StateReader, sale: Sale, { ticketIndex, kiosk, at, byCount }: HandedInAdmission): boolean {
   if (ticketIndex >= sale.returned.length) return false;
   const { pool, id } = identifySoldTicket(sale, ticketIndex);
   // An admission that both logs had may have been undone here since.
@@ -41,7 +41,7 @@ function isNewAdmission(state: State, sale: Sale, { ticketIndex, kiosk, at, byCo
 }
 
 /** Returns the alarm for an admission with a ticket that is used or refunded here, or null if the ticket is valid. */
-function findConflict({ admissions }: State, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission) {
+function findConflict({ admissions }: StateReader, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission) {
   const { pool, tickets } = selectTickets(sale, [ticketIndex]).items[0]!;
   const fields = { sale: formatSaleId(sale), event: pool.spec.id, number: tickets[0]!, scan: { kiosk, at } };
   const other = admissions.find({ sale: sale.row, ticketIndex });
@@ -134,7 +134,7 @@ function recordReversal(
   const { currency } = state.venueSettings!;
   const released = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex) && !unnumbered.includes(ticketIndex));
   for (const { pool, tickets, categoryIndex } of selectTickets(sale, released).items) {
-    pool.restock(tickets, categoryIndex);
+    state.inventory.edit(pool).restock(tickets, categoryIndex);
     for (const number of tickets) state.reserves.heldBack.add(pool.spec.id, number);
   }
   if (status === 'cancelled') shifts.subtractSale(sale.shift, toTransaction(sale, currency));

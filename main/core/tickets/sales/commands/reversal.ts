@@ -6,7 +6,7 @@ import type { VoidCommand } from '../../../../../shared/commands/sales/void.form
 import type { RequestId } from '../../../../../shared/domain/ids';
 import { NO_REFUND, toPaidBack } from '../../../../../shared/domain/money/takings';
 import type { RestoredHold } from '../../../../../shared/domain/sales/sales';
-import type { CommandHandler, State } from '../../handler';
+import type { CommandHandler, State, StateReader } from '../../handler';
 import { toRefund, toTransaction } from '../../money/shifts';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../../refusals';
 import { deriveReserveId } from '../../reserves/reserves';
@@ -102,13 +102,13 @@ export const voidSale: CommandHandler<VoidCommand> = {
 };
 
 /** Only a whole check can be handed back, and only while it is in an open drawer. Without a drawer, it is at hand only for an undo. */
-function handsCheckBack({ shifts }: State, sale: Sale, ticketIndexes: readonly number[], { undo }: VoidCommand): boolean {
+function handsCheckBack({ shifts }: StateReader, sale: Sale, ticketIndexes: readonly number[], { undo }: VoidCommand): boolean {
   const isAtHand = sale.shift === null ? undo === true : shifts.isOpen(sale.shift);
   return sale.payment.kind === 'check' && ticketIndexes.length === sale.returned.length && isAtHand;
 }
 
 /** Returns the sale that a command names, or a refusal if it is not in the log or was cancelled or fully refunded. */
-export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
+export function findLiveSale({ sales, reserves }: StateReader, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
   const sale = sales.find(id);
   if (sale !== null) return sale.status === 'live' ? sale : refuseReversedSale(op, sale);
   const reserve = reserves.get(deriveReserveId(id));
@@ -127,12 +127,12 @@ export function findValidTickets(sale: Sale, { op, sale: id, tickets }: VoidComm
 }
 
 /** Reports whether somebody was admitted with the ticket at this index in the sale. */
-export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number): boolean {
+export function isUsed({ admissions }: StateReader, { row }: Sale, ticketIndex: number): boolean {
   return admissions.find({ sale: row, ticketIndex }) !== null;
 }
 
 /** Reports whether the log knows of nothing that a customer may have got: no print claim, and no admission. */
-export function isUnissued(state: State, sale: Sale): boolean {
+export function isUnissued(state: StateReader, sale: Sale): boolean {
   return sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
 }
 
@@ -147,10 +147,11 @@ function reverseTickets(
   ticketIndexes: readonly number[],
   command: CancelCommand | VoidCommand,
 ): RestoredHold | null {
-  const { sales, shifts, reversals } = state;
+  const { sales, shifts, reversals, inventory } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
   const unusedIndexes = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex));
-  for (const { pool, tickets, categoryIndex } of selectTickets(sale, unusedIndexes).items) pool.restock(tickets, categoryIndex);
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, unusedIndexes).items)
+    inventory.edit(pool).restock(tickets, categoryIndex);
   sales.markReturned(sale, ticketIndexes, status);
   const { at, kiosk, clerk, approver = null } = command;
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
@@ -173,7 +174,7 @@ function restoreHold({ inventory, now }: State, sale: Sale, freedIndexes: readon
   const kept = count(listValidIndexes(sale)) - freed;
   // An overbooked event owes its free tickets to other holds and lists already.
   const n = Math.min(freed, taken.n - kept, pool.available);
-  if (n <= 0 || !pool.holds.putBack({ id: taken.id, n, for: sale.heldFor!, until: taken.until }, now)) return null;
+  if (n <= 0 || !inventory.edit(pool).holds.putBack({ id: taken.id, n, for: sale.heldFor!, until: taken.until }, now)) return null;
   inventory.updateDeadline();
   return { hold: taken.id, n };
 }

@@ -3,7 +3,7 @@ import type { EnrolCommand } from '../../../../../shared/commands/site/enrol.for
 import type { StolenCommand } from '../../../../../shared/commands/site/stolen.format';
 import { KNOWN_KEYS_MAX, listKiosksIn } from '../../../../../shared/domain/site/keys';
 import { isOutOfEpochs } from '../../../formats/epochs';
-import type { CommandHandler, State } from '../../handler';
+import type { CommandHandler, StateReader } from '../../handler';
 import { type Refused, refuse } from '../../refusals';
 
 /** The message for each reason why a key is revoked. */
@@ -49,7 +49,7 @@ export const stolen: CommandHandler<StolenCommand> = {
 };
 
 /** Returns a refusal if the log can't take this report. It must keep a member that is not stolen, or nobody could remove the others. */
-export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
+export function checkTheftReport(state: StateReader, issuer: KioskId, kiosks: readonly KioskId[]): Refused | null {
   const { roster, members } = state;
   if (kiosks.includes(issuer)) return refuse('stolen', 'not_allowed', 'stolen_self', issuer);
   const unknown = kiosks.find((kiosk) => roster.stateOf(kiosk) === 'unknown');
@@ -58,12 +58,12 @@ export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly
   return refuseRevoked('stolen', state, issuer) ?? (keepsMember ? null : refuse('stolen', 'not_allowed', 'stolen_all_members'));
 }
 
-export function refuseUnknownKiosk(op: 'change' | 'stolen', { roster }: State, kiosk: KioskId): Refused {
+export function refuseUnknownKiosk(op: 'change' | 'stolen', { roster }: StateReader, kiosk: KioskId): Refused {
   return refuse(op, 'unknown_kiosk', 'no_such_kiosk', kiosk, listKiosksIn(roster.keys, 'known').join(', '));
 }
 
 /** Returns a refusal that says why a kiosk's key is revoked, or null if it is not. */
-export function refuseRevoked(op: 'change' | 'enrol' | 'stolen', { roster }: State, kiosk: KioskId): Refused | null {
+export function refuseRevoked(op: 'change' | 'enrol' | 'stolen', { roster }: StateReader, kiosk: KioskId): Refused | null {
   const state = roster.stateOf(kiosk);
   return state === 'known' || state === 'unknown' ? null : refuse(op, 'not_allowed', REVOCATION_MESSAGES[state], kiosk);
 }

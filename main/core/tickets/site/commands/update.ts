@@ -1,13 +1,13 @@
 import type { UpdateCommand } from '../../../../../shared/commands/site/update.format';
 import { isOverdue, type Updates } from '../../../../../shared/domain/site/updates';
-import type { CommandHandler, State } from '../../handler';
+import type { CommandHandler, StateReader } from '../../handler';
 import { refuse } from '../../refusals';
 
 /** With fewer members, the rest are no majority while one restarts. */
 const MEMBERS_MIN = 3;
 
 /** Returns the state of updates. If the turn's kiosk is no member any more, it never returns, so the turn is over and has failed. */
-export function readUpdates({ updates = {}, members }: Pick<State, 'updates' | 'members'>): Updates {
+export function readUpdates({ updates = {}, members }: Pick<StateReader, 'updates' | 'members'>): Updates {
   const { turn, ...rest } = updates;
   return turn === undefined || members.some(({ node }) => node === turn.kiosk) ? updates : { ...rest, failedPackage: turn.package };
 }
