@@ -1,6 +1,6 @@
 export { type Choices, findChoices } from './choices';
 export { checkResetCode } from './clerks/commands/clerk';
-export type { PoolReader as Pool } from './events/state';
+export type { PoolReader as Pool } from './events/pool';
 export { digestCode } from './gate/codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './gate/commands/admit';
 export { checkListPlan, listUsedNumbers } from './gate/commands/list';

@@ -2,7 +2,7 @@ import type { Command } from '../../../shared/commands';
 import { findLoggedDefinition } from '../../../shared/commands';
 import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results.format';
 import { type MessageCode, type MessageFields, type MessageValues, messageFields } from '../../../shared/i18n/messages';
-import type { PoolReader } from './events/state';
+import type { PoolReader } from './events/pool';
 import { formatSaleId, type Sale } from './sales/sales';
 
 export type Refused = Extract<CommandResult, { ok: false }>;

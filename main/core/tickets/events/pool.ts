@@ -22,7 +22,6 @@ import {
 } from '../collections/ranges';
 import { Withheld } from '../reserves/withheld';
 import { Holds } from './holds';
-import type { PoolReader } from './state';
 
 /** Setting the time back by no more than this does not undo a reopening, because the event had ended by either time. */
 const SMALL_CLOCK_ERROR_MS = 3_600_000;
@@ -636,6 +635,51 @@ export class Pool {
   private remove(first: number, last: number): void {
     this.freeCount -= countNumbers(removeRange(this.freeRanges, first, last));
   }
+}
+
+/** A pool as a sale and every reader has it. A handler gets the `Pool` from `Inventory.edit`. */
+export interface PoolReader
+  extends Readonly<
+    Pick<
+      Pool,
+      | 'spec'
+      | 'now'
+      | 'isOnSale'
+      | 'haveSalesEnded'
+      | 'isCancelled'
+      | 'isPostponed'
+      | 'reopenedAt'
+      | 'salesEndTime'
+      | 'revalidation'
+      | 'remaining'
+      | 'available'
+      | 'missingForHolds'
+      | 'heldBack'
+      | 'lent'
+      | 'listPlaces'
+      | 'insideCount'
+      | 'hasScans'
+      | 'refundsDue'
+      | 'categories'
+      | 'indexOf'
+      | 'countSold'
+      | 'remainingQuota'
+      | 'exceedsQuota'
+      | 'countAvailableForHold'
+      | 'computeFairShare'
+      | 'canLend'
+      | 'canSellOffline'
+      | 'isFree'
+      | 'isSoldTwice'
+      | 'findNextFree'
+      | 'countUpTo'
+      | 'view'
+      | 'state'
+    >
+  > {
+  readonly holds: Readonly<Pick<Holds, 'all' | 'lapsed' | 'ticketCount' | 'find' | 'listLost'>>;
+  readonly withheld: Readonly<Pick<Withheld, 'numbers' | 'has' | 'isNamed' | 'get' | 'listNew' | 'countRoom' | 'view'>>;
+  readonly impossibleNumbers: ReadonlySet<number>;
 }
 
 /** Returns all numbers from the first in selling order to the last of `ranges`, which must not be empty. */

@@ -2,10 +2,8 @@ import type { Hold } from '../../../../shared/domain/events/events';
 import type { PackageSpec } from '../../../../shared/domain/events/packageSpec';
 import type { EventSpec } from '../../../../shared/domain/site/site';
 import { invariant } from '../../../../shared/invariant';
-import type { Withheld } from '../reserves/withheld';
 import type { Saved, SnapshotHeader } from '../snapshotHeader';
-import type { Holds } from './holds';
-import { Inventory, Pool } from './pool';
+import { Inventory, Pool, type PoolReader } from './pool';
 
 export interface EventsState {
   readonly inventory: Inventory;
@@ -24,51 +22,6 @@ export interface InventoryReader extends Readonly<Pick<Inventory, 'ids' | 'sched
   findDefaultPool(now: number): PoolReader | undefined;
   listByDate(now: number): readonly PoolReader[];
   findHold(id: string, orLost?: boolean): { readonly pool: PoolReader; readonly hold: Hold } | null;
-}
-
-/** A pool as a sale and every reader has it. A handler gets the `Pool` from `Inventory.edit`. */
-export interface PoolReader
-  extends Readonly<
-    Pick<
-      Pool,
-      | 'spec'
-      | 'now'
-      | 'isOnSale'
-      | 'haveSalesEnded'
-      | 'isCancelled'
-      | 'isPostponed'
-      | 'reopenedAt'
-      | 'salesEndTime'
-      | 'revalidation'
-      | 'remaining'
-      | 'available'
-      | 'missingForHolds'
-      | 'heldBack'
-      | 'lent'
-      | 'listPlaces'
-      | 'insideCount'
-      | 'hasScans'
-      | 'refundsDue'
-      | 'categories'
-      | 'indexOf'
-      | 'countSold'
-      | 'remainingQuota'
-      | 'exceedsQuota'
-      | 'countAvailableForHold'
-      | 'computeFairShare'
-      | 'canLend'
-      | 'canSellOffline'
-      | 'isFree'
-      | 'isSoldTwice'
-      | 'findNextFree'
-      | 'countUpTo'
-      | 'view'
-      | 'state'
-    >
-  > {
-  readonly holds: Readonly<Pick<Holds, 'all' | 'lapsed' | 'ticketCount' | 'find' | 'listLost'>>;
-  readonly withheld: Readonly<Pick<Withheld, 'numbers' | 'has' | 'isNamed' | 'get' | 'listNew' | 'countRoom' | 'view'>>;
-  readonly impossibleNumbers: ReadonlySet<number>;
 }
 
 export function restoreEvents({ pools, packages, time }: SnapshotHeader): EventsState {

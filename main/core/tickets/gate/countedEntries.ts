@@ -9,7 +9,7 @@
  */
 
 import type { AuditStamp } from '../../../../shared/domain/sales/sales';
-import type { PoolReader } from '../events/state';
+import type { PoolReader } from '../events/pool';
 import type { State, StateReader } from '../handler';
 import type { Sale } from '../sales/sales';
 import type { TicketKey } from './admissions';

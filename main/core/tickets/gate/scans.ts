@@ -7,7 +7,7 @@ import type { Slot } from '../../../../shared/ballot';
 import type { GateAction } from '../../../../shared/commands/gate/admit.format';
 import type { Admission } from '../../../../shared/domain/sales/sales';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
-import type { PoolReader } from '../events/state';
+import type { PoolReader } from '../events/pool';
 import { RequestIndex } from '../sales/requestIndex';
 import { RowIndex } from '../sales/rowIndex';
 

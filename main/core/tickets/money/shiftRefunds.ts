@@ -13,7 +13,7 @@ import type { StateReader } from '../handler';
 import { isUndo, markUnpaid, type Reversal } from '../sales/reversals';
 import { formatSaleId, type Sale } from '../sales/sales';
 import { toReferencedSale } from './bankChecks';
-import { type Transaction, toRefund, toTransaction } from './shifts';
+import { toBookedRefund, toTransaction } from './shifts';
 
 type Stamp = Pick<Reversal, 'slot' | 'at' | 'kiosk' | 'clerk' | 'unpaid'> & Pick<ShiftRefund, 'isHandedBack'>;
 
@@ -58,19 +58,6 @@ function dropForeignRefunds(state: StateReader, shift: ShiftView, refunds: reado
     refunds.toSpliced(start, surplus).every(({ at, clerk }) => at >= shift.openedAt && shift.clerks.includes(clerk));
   const start = Array.from({ length: refunds.length - surplus + 1 }, (_, index) => index).findLast(mayDropFrom) ?? 0;
   return refunds.toSpliced(start, surplus);
-}
-
-/** Returns what a recorded refund of a sale has booked. */
-export function toBookedRefund(
-  { reversals, venueSettings }: Pick<StateReader, 'reversals' | 'venueSettings'>,
-  sale: Sale,
-  { ticketIndexes, clerk }: Reversal,
-): Transaction {
-  // How a refund is paid depends on those before it.
-  const order = reversals.findBySale(sale.row).flatMap((reversal) => reversal.ticketIndexes);
-  const earlier = order.slice(0, order.indexOf(ticketIndexes[0]!));
-  const returned = sale.returned.map((_, index) => earlier.includes(index));
-  return toRefund({ ...sale, returned }, ticketIndexes, clerk, venueSettings!.currency);
 }
 
 /** Returns a refund as a shift's report lists it. */

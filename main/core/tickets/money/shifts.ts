@@ -24,7 +24,10 @@ import { formatZNumber } from '../../../../shared/i18n/ticketText';
 import type { OpenShift } from '../../formats/snapshot';
 import { measureText, ROW_BYTES_MAX, RowReader, type Rows, RowWriter } from '../collections/rows';
 import { type Refused, refuse } from '../refusals';
+import type { Reversal } from '../sales/reversals';
 import type { NewSale, Sale } from '../sales/sales';
+import type { SalesReader } from '../sales/state';
+import type { SiteReader } from '../site/state';
 import { type Booking, bookRefund, bookSale, sumTakings } from './bookings';
 
 /** If a closed shift's row has no room for all who sold in it, it lists only so many. Each sale still names its clerk. */
@@ -53,6 +56,19 @@ export function toTransaction(sale: Pick<NewSale, 'payment' | 'items' | 'clerk'>
 export function toRefund(sale: Sale, ticketIndexes: readonly number[], clerk: string, currency: string): Transaction {
   const earlierIndexes = sale.returned.flatMap((isReturned, index) => (isReturned ? index : []));
   return sumBookings(bookRefund(toPaidSale(sale), ticketIndexes, earlierIndexes, currency), sale.payment.kind, clerk);
+}
+
+/** Returns what a recorded refund of a sale has booked. */
+export function toBookedRefund(
+  { reversals, venueSettings }: SalesReader & Pick<SiteReader, 'venueSettings'>,
+  sale: Sale,
+  { ticketIndexes, clerk }: Reversal,
+): Transaction {
+  // How a refund is paid depends on those before it.
+  const order = reversals.findBySale(sale.row).flatMap((reversal) => reversal.ticketIndexes);
+  const earlier = order.slice(0, order.indexOf(ticketIndexes[0]!));
+  const returned = sale.returned.map((_, index) => earlier.includes(index));
+  return toRefund({ ...sale, returned }, ticketIndexes, clerk, venueSettings!.currency);
 }
 
 function toPaidSale({ payment, items }: Pick<NewSale, 'payment' | 'items'>) {

@@ -1,7 +1,7 @@
-import type { State } from '../handler';
+import type { SalesReader } from '../sales/state';
+import type { SiteReader } from '../site/state';
 import type { Saved, SnapshotHeader, Tables } from '../snapshotHeader';
-import { toBookedRefund } from './shiftRefunds';
-import { Shifts, toTransaction } from './shifts';
+import { Shifts, toBookedRefund, toTransaction } from './shifts';
 
 export interface MoneyState {
   readonly shifts: Shifts;
@@ -36,7 +36,7 @@ export interface MoneyReader {
 export function restoreMoney(
   { openShifts, lastShift, reportedSince, corrections, recounts }: SnapshotHeader,
   tables: Tables,
-  state: Pick<State, 'sales' | 'reversals' | 'venueSettings'>,
+  state: SalesReader & Pick<SiteReader, 'venueSettings'>,
 ): MoneyState {
   const { sales, reversals, venueSettings } = state;
   const shifts = new Shifts(openShifts, lastShift, tables.shifts, new Map(reportedSince), corrections, recounts);

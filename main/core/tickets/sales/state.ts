@@ -1,4 +1,5 @@
-import type { State } from '../handler';
+import type { EventsState } from '../events/state';
+import type { SiteState } from '../site/state';
 import type { Saved, SnapshotHeader, Tables } from '../snapshotHeader';
 import { Reversals } from './reversals';
 import type { RowIndexReader } from './rowIndex';
@@ -47,7 +48,7 @@ export interface SalesReader {
 export function restoreSales(
   { replacements, references }: SnapshotHeader,
   tables: Tables,
-  state: Pick<State, 'inventory' | 'logTags' | 'venueSettings'>,
+  state: EventsState & Pick<SiteState, 'logTags' | 'venueSettings'>,
 ): SalesState {
   const getCurrency = () => state.venueSettings!.currency;
   const sales = new Sales(state.inventory, getCurrency, state.logTags, tables.sales, replacements, new Map(references));

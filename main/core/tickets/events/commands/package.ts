@@ -6,7 +6,7 @@ import type { Namesake, PackageSpec } from '../../../../../shared/domain/events/
 import { countPackageTickets, isStillToCome } from '../../../../../shared/domain/events/packages';
 import type { CommandHandler, StateReader } from '../../handler';
 import { checkOnSale, type Refused, refuse, refuseUnknownEvent } from '../../refusals';
-import type { PoolReader } from '../state';
+import type { PoolReader } from '../pool';
 
 /** Creates, changes or withdraws a package. `buy` sells it. */
 export const ticketPackage: CommandHandler<PackageCommand> = {

@@ -5,8 +5,7 @@ import { gateAcceptsEvent, isOver } from '../../../../../shared/domain/events/ev
 import type { TicketCode } from '../../../../../shared/domain/gate/codes';
 import type { ReconciliationNote } from '../../../../../shared/domain/reserves/reserves';
 import type { Admission } from '../../../../../shared/domain/sales/sales';
-import type { Pool } from '../../events/pool';
-import type { PoolReader } from '../../events/state';
+import type { Pool, PoolReader } from '../../events/pool';
 import type { CommandHandler, State, StateReader } from '../../handler';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../../refusals';
 import { deriveReserveId, listEventNumbers, parseSaleSlot } from '../../reserves/reserves';

@@ -2,7 +2,7 @@ import type { ListCommand, ListResult } from '../../../../../shared/commands/gat
 import { LIST_CODES_MAX, MAX_LISTS } from '../../../../../shared/constants';
 import { isOver } from '../../../../../shared/domain/events/eventTimes';
 import { type GuestList, LIST_DIGEST_LENGTH, type ListEvent } from '../../../../../shared/domain/gate/lists';
-import type { PoolReader } from '../../events/state';
+import type { PoolReader } from '../../events/pool';
 import type { ChoosingHandler, State, StateReader } from '../../handler';
 import { type Refused, refuse, refuseUnknownEvent } from '../../refusals';
 import { checkAvailability, type Demand, recallIfNeeded } from '../../reserves/commands/recall';

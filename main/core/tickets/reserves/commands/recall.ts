@@ -1,6 +1,6 @@
 import type { Command } from '../../../../../shared/commands';
 import type { Reserve } from '../../../../../shared/domain/reserves/reserves';
-import type { PoolReader } from '../../events/state';
+import type { PoolReader } from '../../events/pool';
 import type { State, StateReader } from '../../handler';
 import { type Refused, refuse } from '../../refusals';
 import { listEventNumbers } from '../reserves';

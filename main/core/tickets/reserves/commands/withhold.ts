@@ -6,7 +6,7 @@ import type { TicketNumbers } from '../../../../../shared/domain/reserves/reserv
 import { type Doubt, type EventRanges, WITHHOLD_RANGES_MAX } from '../../../../../shared/domain/reserves/withheld';
 import { supports } from '../../../../../shared/domain/site/features';
 import { countNumbers, intersectRanges, joinRanges, type Range, subtractRanges, takeFirst } from '../../collections/ranges';
-import type { PoolReader } from '../../events/state';
+import type { PoolReader } from '../../events/pool';
 import type { CommandHandler, State, StateReader } from '../../handler';
 import { refuse } from '../../refusals';
 import { listEventNumbers } from '../reserves';
