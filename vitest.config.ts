@@ -31,7 +31,7 @@ const SLOW_FILES = [
   'main/simulator/{gray.test.ts,scenarios/!(choosing|clients|membership|pending|splits|undo).test.ts}',
   'main/io/site/{installation,site}.test.ts',
   'main/io/storage/{anchor,collection,diskErrors,history,ledgerFile,owner,store}.test.ts',
-  'main/core/tickets/{roster,scans,total}.test.ts',
+  'main/core/tickets/{site/roster,gate/scans,total}.test.ts',
   'renderer/input/scan{ner,Queue}.test.ts',
   'scripts/{checkout,dependencies,programs,dist/site,setup/*}.test.ts',
   'shared/api/optionOrder.test.ts',

@@ -1,6 +1,6 @@
+export { type Choices, findChoices } from './choices';
 export { checkResetCode } from './clerks/commands/clerk';
-export { type Choices, findChoices } from './events/choices';
-export type { Pool } from './events/pool';
+export type { PoolReader as Pool } from './events/pool';
 export { digestCode } from './gate/codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './gate/commands/admit';
 export { checkListPlan, listUsedNumbers } from './gate/commands/list';
@@ -15,6 +15,8 @@ export {
   type RecordedScan,
   type TicketId,
 } from './gate/scans';
+export * from './handIn';
+export { commandFingerprint } from './handlers';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { findOpenedShift, Ledger, listFollowUps, listSubjects, withoutFirstPrints } from './ledger';
 export { listChecks, listInvoices, toReferencedSale } from './money/bankChecks';
@@ -54,11 +56,7 @@ export {
   toTicketSaleId,
 } from './sales/sales';
 export type { ShopReader } from './shopReader';
-export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
+export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
 export { checkTheftReport, REVOCATION_MESSAGES } from './site/commands/roster';
 export { readUpdates } from './site/commands/update';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './site/signers';
-
-// What each subject does in a hand-in.
-
-export * from './handIn';

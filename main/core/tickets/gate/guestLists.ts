@@ -1,9 +1,10 @@
 import { LIST_EXPIRY_MS } from '../../../../shared/constants';
+import type { EventList } from '../../../../shared/domain/events/events';
 import { isOver } from '../../../../shared/domain/events/eventTimes';
 import { listEventIds } from '../../../../shared/domain/gate/listEvents';
 import { type GuestList, LIST_DIGEST_LENGTH } from '../../../../shared/domain/gate/lists';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
-import type { Inventory } from '../events/pool';
+import type { InventoryReader } from '../events/state';
 import { RequestIndex } from '../sales/requestIndex';
 
 /**
@@ -62,6 +63,14 @@ export class GuestLists {
   /** Returns the list with this name that is not erased. Case does not matter. */
   findByName(name: string): GuestList | undefined {
     return this.current.find((list) => toLowerCase(list.name) === toLowerCase(name));
+  }
+
+  /** Returns the lists of each event that has any, with that event's figures. */
+  groupByEvent(): ReadonlyMap<string, EventList[]> {
+    const byEvent = new Map<string, EventList[]>();
+    for (const { id, name, events } of this.lists)
+      for (const { event, count, places } of events) byEvent.set(event, [...(byEvent.get(event) ?? []), { id, name, count, places }]);
+    return byEvent;
   }
 
   /** Adds a list, or replaces the one with its id. */
@@ -198,7 +207,7 @@ function toLowerCase(text: string): string {
 export { listEventIds };
 
 /** Reports whether all of a list's events were over `LIST_EXPIRY_MS` before `now`, which is in ms since 1970. */
-export function isListExpired(list: GuestList, inventory: Inventory, now: number): boolean {
+export function isListExpired(list: GuestList, inventory: InventoryReader, now: number): boolean {
   return listEventIds(list).every((event) => {
     const { spec, isPostponed } = inventory.get(event)!;
     return !isPostponed && isOver(spec, now - LIST_EXPIRY_MS);

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../../shared/commands';
-import { type BuyCommand, countTickets } from '../../../../../shared/commands/sales/buy.format';
+import { type BuyCommand, type BuyItem, countTickets } from '../../../../../shared/commands/sales/buy.format';
 import { MAX_TICKETS_PER_BUY } from '../../../../../shared/constants';
 import type { Hold } from '../../../../../shared/domain/events/events';
 import { findPrice } from '../../../../../shared/domain/events/packagePrices';
@@ -14,8 +14,8 @@ import type { Comp } from '../../../../../shared/domain/sales/sales';
 import { supports } from '../../../../../shared/domain/site/features';
 import { formatMoney, type MoneyFormat } from '../../../../../shared/i18n/formatters';
 import { resolvePackage, toPricedEvent } from '../../events/commands/package';
-import type { Pool } from '../../events/pool';
-import type { CommandHandler, State } from '../../handler';
+import type { Pool, PoolReader } from '../../events/pool';
+import type { ChoosingHandler, State, StateReader } from '../../handler';
 import { checkRoomForCheck } from '../../money/bankChecks';
 import { toTransaction } from '../../money/shifts';
 import { checkOnSale, type Refused, refuse, refuseUnknownCategory, refuseUnknownEvent, refuseUnknownHold } from '../../refusals';
@@ -23,9 +23,10 @@ import { checkAvailability, recallIfNeeded } from '../../reserves/commands/recal
 import { type NewSale, type SaleItem, toBuyResult } from '../sales';
 
 /** Sells all of the items and packages, or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
-export const buy: CommandHandler<BuyCommand> = {
+export const buy: ChoosingHandler<BuyCommand, { readonly items: readonly BuyItem[] }> = {
   // The fingerprint omits the payment: a retry with a different payment is still the same sale, and gets the original result.
   fingerprint: ({ items, packages }) => (packages === undefined ? [items] : [items, packages]),
+  readChoices: ([items]: [BuyItem[]]) => ({ op: 'buy', items }),
 
   apply(state, command, slot, index) {
     const { inventory, shifts, sales, venueSettings } = state;
@@ -60,7 +61,7 @@ export const buy: CommandHandler<BuyCommand> = {
       shifts.checkOpen('buy', shift) ?? checkRoomForCheck(state, 'buy', shift, payment) ?? recallIfNeeded(state, command, demands);
     if (refusal !== null) return refusal;
     const fromHold = heldTickets === null ? undefined : takeFromHold(state, heldTickets.pool, heldTickets.hold, quantities);
-    const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: line.pool.take(n, line.categoryIndex) }));
+    const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: inventory.edit(line.pool).take(n, line.categoryIndex) }));
     const remaining = items[0]!.pool.remaining;
     const tag = state.logTags.find(slot);
     const sale: NewSale = {
@@ -101,7 +102,7 @@ type OrderLine = Omit<SaleItem, 'tickets'> & { readonly n: number };
 
 /** The packages and items of a buy, resolved to pools and current prices. */
 interface Order {
-  readonly quantities: ReadonlyMap<Pool, number>;
+  readonly quantities: ReadonlyMap<PoolReader, number>;
   /** The lines of each package, and then one line for each item of the buy. */
   readonly lines: readonly OrderLine[];
   /** The total price in cents. */
@@ -110,7 +111,7 @@ interface Order {
 }
 
 /** Resolves a buy, and refuses it if an event, a category or a package is not on sale, or if comps lack a name. */
-export function resolveOrder(state: State, command: BuyCommand): Order | Refused {
+export function resolveOrder(state: StateReader, command: BuyCommand): Order | Refused {
   const { inventory } = state;
   const lines: OrderLine[] = [];
   const packages: SoldPackage[] = [];
@@ -118,7 +119,7 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
     const found = resolvePackage(state, command, order);
     if ('ok' in found) return found;
     const { id, name, price, tickets } = found.spec;
-    const indexOf = (pool: Pool, line: PackageLine) => pool.indexOf(findPrice(toPricedEvent(pool), line, command.namesakes)!.id);
+    const indexOf = (pool: PoolReader, line: PackageLine) => pool.indexOf(findPrice(toPricedEvent(pool), line, command.namesakes)!.id);
     const singly = found.pools.flatMap((pool) => tickets.map((line) => toLine(pool, indexOf(pool, line), line.n)));
     if (countTickets(lines) + order.n * countTickets(singly) + countTickets(command.items) > MAX_TICKETS_PER_BUY)
       return refuse('buy', 'not_allowed', 'packages_too_many', MAX_TICKETS_PER_BUY);
@@ -147,7 +148,7 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
   const { expectsTickets } = command;
   if (expectsTickets !== undefined && expectsTickets !== countTickets(lines))
     return refuse('buy', 'price_changed', 'package_changed', countTickets(lines), expectsTickets);
-  const quantities = new Map<Pool, number>();
+  const quantities = new Map<PoolReader, number>();
   for (const { pool, n } of lines) quantities.set(pool, (quantities.get(pool) ?? 0) + n);
   const total = lines.reduce((sum, { price, n }) => sum + price * n, 0);
   const heldFor = command.hold === undefined ? undefined : inventory.findHold(command.hold)?.hold.for;
@@ -161,7 +162,7 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
 }
 
 /** Returns a line at the category's ordinary price. */
-function toLine(pool: Pool, categoryIndex: number, n: number): OrderLine {
+function toLine(pool: PoolReader, categoryIndex: number, n: number): OrderLine {
   const { price, name, comp } = pool.spec.categories[categoryIndex]!;
   return { pool, categoryIndex, categoryName: name, price, isComp: comp, n };
 }

@@ -1,0 +1,36 @@
+import type { Inventory } from '../events/pool';
+import type { Saved, SnapshotHeader } from '../snapshotHeader';
+import type { HeldBack } from './heldBack';
+import { Reserves } from './reserves';
+
+/** The withheld numbers are not here, but in each event's `Pool`, which keeps them from becoming free. */
+export interface ReservesState {
+  readonly reserves: Reserves;
+}
+
+export interface ReservesReader {
+  readonly reserves: Readonly<
+    Pick<
+      Reserves,
+      | 'all'
+      | 'open'
+      | 'alarms'
+      | 'isRecent'
+      | 'get'
+      | 'listHeldBy'
+      | 'findByTicket'
+      | 'findHeldBack'
+      | 'findNewestId'
+      | 'computeFairShares'
+      | 'state'
+    >
+  > & { readonly heldBack: Readonly<Pick<HeldBack, 'all' | 'get' | 'find' | 'findReaching' | 'view'>> };
+}
+
+export function restoreReserves({ reserves }: SnapshotHeader, inventory: Inventory): ReservesState {
+  return { reserves: new Reserves(inventory, reserves) };
+}
+
+export function saveReserves({ reserves }: ReservesState): Saved<'reserves'> {
+  return { reserves: reserves.state() ?? undefined };
+}
