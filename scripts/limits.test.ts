@@ -14,7 +14,7 @@ import { CHECKS_PER_SHIFT_MAX, REFERENCE_LENGTH_MAX } from '../shared/domain/mon
 import { MAX_AMOUNT_CENTS } from '../shared/domain/money/payment';
 import { PASSES_MAX } from '../shared/domain/sales/passList';
 import { KNOWN_KEYS_MAX } from '../shared/domain/site/keys';
-import { categorySchema, MAX_CATEGORIES, PLACE_LENGTH_MAX, SITE_FILE_EVENTS_MAX } from '../shared/domain/site/site';
+import { categorySchema, MAX_CATEGORIES, PLACE_LENGTH_MAX, SITE_FILE_EVENTS_MAX, TICKET_LINE_LENGTH_MAX } from '../shared/domain/site/site';
 import { ROOT } from './setup/paths.mjs';
 
 const KB = 1024;
@@ -86,6 +86,7 @@ it('the table of limits has the figures of the program', () => {
     ["a report's PDF", readConstant('renderer/reports/ReportPaper.tsx', 'PDF_ROWS_MAX')],
     ['the name of an event', constants.EVENT_NAME_LENGTH_MAX],
     ['the name of a site', PLACE_LENGTH_MAX],
+    ["a site's line on its tickets", TICKET_LINE_LENGTH_MAX],
     ['the name of a price', categorySchema.shape.name.maxLength],
     ['the name of a package', constants.PACKAGE_NAME_LENGTH_MAX],
     ['the name of a kiosk', constants.KIOSK_NAME_LENGTH_MAX],

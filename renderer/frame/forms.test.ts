@@ -165,10 +165,15 @@ describeForm('a guest list', {
 
 describeForm('the venue', {
   open: ({ view }) => toVenueForm(view.site),
-  toRequest: ({ view }, edits) => toVenueRequest({ ...toVenueForm(view.site), ...edits }),
-  startsWith: { place: 'Hall', timeZone: 'Europe/London', region: 'GB' },
-  values: { place: ['Hall', ' Arena '], timeZone: ['Europe/Berlin', 'America/Chicago'], region: ['DE', 'US'] },
-  effects: ({ place }) => ({ place: place.trim() }),
+  toRequest: ({ view }, edits) => toVenueRequest(toVenueForm(view.site), edits),
+  startsWith: { place: 'Hall', timeZone: 'Europe/London', region: 'GB', ticketLine: '' },
+  values: {
+    place: ['Hall', ' Arena '],
+    timeZone: ['Europe/Berlin', 'America/Chicago'],
+    region: ['DE', 'US'],
+    ticketLine: ['', ' No refunds ', 'Go <team>!'],
+  },
+  effects: ({ place, ticketLine }) => ({ place: place.trim(), ticketLine: ticketLine.trim() }),
 });
 
 describeForm('a payment', {

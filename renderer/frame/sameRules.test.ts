@@ -254,9 +254,15 @@ compare(toListRequest, 'a guest list', {
 });
 
 compare(toVenueRequest, 'the venue', {
-  values: { place: NAMES, timeZone: ['Europe/Berlin', 'Mars/Olympus'], region: ['DE', 'Germany'] },
-  form: toVenueRequest,
-  line: ({ place, timeZone, region }) => `site --time-zone ${timeZone} --region ${region} --name "${place}"`,
+  values: {
+    place: NAMES,
+    timeZone: ['Europe/Berlin', 'Mars/Olympus'],
+    region: ['DE', 'Germany'],
+    ticketLine: ['', 'No refunds', 'x'.repeat(121)],
+  },
+  form: (entries) => toVenueRequest(entries, entries),
+  line: ({ place, timeZone, region, ticketLine }) =>
+    `site --time-zone ${timeZone} --region ${region} --name "${place}" ${ticketLine ? `--ticket-line "${ticketLine}"` : '--no-ticket-line'}`,
 });
 
 /** The forms that have no rule of their own, or no typed command, each with the reason. */

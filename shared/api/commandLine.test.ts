@@ -240,6 +240,8 @@ describe('a correct line', () => {
     ],
     ['clerk disable ann', { op: 'clerk', action: { kind: 'change', target: 'ann', active: false } }],
     ['clerk enable ann', { op: 'clerk', action: { kind: 'change', target: 'ann', active: true } }],
+    ['site --ticket-line No refunds after kick-off', { op: 'site', ticketLine: 'No refunds after kick-off' }],
+    ['site --no-ticket-line', { op: 'site', ticketLine: '' }],
     ['site --time-zone Asia/Tokyo --name Town Hall', { op: 'site', timeZone: 'Asia/Tokyo', place: 'Town Hall' }],
     ['shift open 100', { op: 'shift', action: { kind: 'open', float: 10_000 } }],
     ['shift drop 100', { op: 'shift', action: { kind: 'drop', cents: 10_000 } }],

@@ -119,12 +119,13 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   'reset-code': { formatCommand: (_command, texts) => texts.resetCode },
   update: { formatCommand: (command, texts) => joinParts(texts.update[command.step], command.package ?? false) },
   site: {
-    formatCommand: ({ place, timeZone, region }, texts, { messages }) =>
+    formatCommand: ({ place, timeZone, region, ticketLine }, texts, { messages }) =>
       texts.siteChanged(
         joinParts(
           place !== undefined && texts.name(place),
           timeZone ?? false,
           region !== undefined && nameCode('region', region, messages.languageCode),
+          ticketLine !== undefined && texts.ticketLine(ticketLine),
         ),
       ),
   },

@@ -111,6 +111,8 @@ function toChange(fact: PublicFact, { listName, shift, isNew }: CommandView<'mer
       return [];
     case 'venue':
       return { op: 'site', ...fact.value };
+    case 'ticketLine':
+      return { op: 'site', ticketLine: fact.value ?? '' };
     case 'uid':
       return fact.value === null ? { op: 'event', event: fact.event, text: texts.eventChanged(event, texts.unlinked) } : [];
     case 'price':

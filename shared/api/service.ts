@@ -17,6 +17,7 @@ import type { IncidentView } from '../domain/site/incidents';
 import type { KeyState } from '../domain/site/keys';
 import type { Leftover } from '../domain/site/leftovers';
 import type { Remedy } from '../domain/site/remedy';
+import type { VenueSettings } from '../domain/site/site';
 import type { UpdateView } from '../domain/site/updates';
 import type { SiteFormat } from '../i18n/formatters';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
@@ -102,7 +103,7 @@ export interface PendingRequestView {
 export interface KioskView {
   readonly version: number;
   readonly kiosk: { readonly id: KioskId; readonly name: string };
-  readonly site: { readonly id: string; readonly place: string } & SiteFormat;
+  readonly site: { readonly id: string } & VenueSettings;
   readonly connection: ConnectionState;
   /** A sentence that explains why the kiosk can't sell, or null if it can. */
   readonly reason: string | null;

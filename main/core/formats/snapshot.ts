@@ -12,7 +12,7 @@ import { centsSchema } from '../../../shared/domain/money/payment';
 import { reservesSchema } from '../../../shared/domain/reserves/reserves';
 import { withheldSchema } from '../../../shared/domain/reserves/withheld';
 import { KEY_STATES, keyListSchema } from '../../../shared/domain/site/keys';
-import { categorySchema, eventSchema, venueSettingsSchema } from '../../../shared/domain/site/site';
+import { categorySchema, eventSchema, savedVenueSettingsSchema } from '../../../shared/domain/site/site';
 import { updatesSchema } from '../../../shared/domain/site/updates';
 import type * as paxos from '../../paxos';
 import { epochSchema } from './epochs';
@@ -200,7 +200,7 @@ export const snapshotHeaderSchema = z.strictObject({
   /** The newest version of the command set that the log may contain. */
   version: z.int().min(1),
   /** The venue settings: currency, time zone, region and name. */
-  locality: venueSettingsSchema,
+  locality: savedVenueSettingsSchema,
   pools: z.array(poolSchema),
   /** Omitted if there are none. */
   packages: z.array(packageSchema).optional(),

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { PrintJob } from '../../../shared/api/printing';
 import type { SaleView } from '../../../shared/api/service';
-import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../../shared/domain/sales/paper';
+import { PAPER_TYPES, type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../../shared/domain/sales/paper';
 import { REGIONS } from '../../../shared/domain/site/region';
 import { LANGUAGES } from '../../../shared/i18n/languages';
 import { sample } from '../../../shared/testing/depth';
@@ -95,6 +95,22 @@ describe('a ticket', () => {
     expect(first!.svg).not.toContain('<Gauchos>');
     expect(third!.words).toContain('Free');
     expect(third!.words).toContain('Any day');
+  });
+
+  it.each([...NAMES, '<b>No refunds</b> & "no" exchanges'])("has the site's whole line as text, on every paper: %s", async (ticketLine) => {
+    const ticket = makeTicket({ copyNumber: 1 }, { ...DEPS, site: { ...DEPS.site, ticketLine } });
+    expect(findFaults(ticket)).toEqual([]);
+    for (const paper of PAPER_TYPES)
+      for (const slips of [[ticket], [ticket, ticket]]) {
+        const { pages } = await printSlips(slips, { paper });
+        expect(pages.join('')).not.toContain('<b>');
+        const text = pages.flatMap(extractText).join('').replaceAll(' ', '');
+        expect(text.split(`Kiosk2${ticketLine.replaceAll(' ', '')}`), paper).toHaveLength(slips.length + 1);
+      }
+  });
+
+  it('is the same with an empty line as without one', () => {
+    expect(drawSlip(makeTicket({}, { ...DEPS, site: { ...DEPS.site, ticketLine: '' } }))).toBe(drawSlip(makeTicket()));
   });
 
   it('names no clerk, as an original, a copy or a replacement', () => {

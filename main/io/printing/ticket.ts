@@ -75,6 +75,8 @@ export function layOutTicket({ sale, item, number, code, copyNumber }: TicketCon
       ...(isSaleBeside ? [] : [row(texts.sale.toUpperCase(), formatId(sale.sale), { ...BOLD, size: 48 })]),
       // A ticket is passed on and dropped, so it does not name the clerk. The sale's id tells the office who that was.
       paragraph(formatKiosk(sale.kiosk, context), { maxHeight: 60 }),
+      // The line may state terms, so it is never cut short.
+      ...(site.ticketLine ? [rule('thin'), paragraph(site.ticketLine)] : []),
     ],
   };
 }

@@ -73,6 +73,14 @@ describe('a site whose keys are lost', () => {
     });
   });
 
+  it('keeps its line on tickets, which the new site file does not have', async () => {
+    await createSoldSite(tempPath('lined/one'), tempPath('lined/one/kiosk-1'), [{ op: 'site', ticketLine: 'No refunds' }]);
+    const { folder, kiosk } = await restoreIn('a', tempPath('lined/one/kiosk-1'), null);
+    expect(await loadSite(siteFilePath(folder))).toMatchObject({ ok: true });
+    const { metadata } = unwrap(await inspectBackup(path.join(folder, `kiosk-${kiosk}`), null));
+    expect(metadata.venueSettings.ticketLine).toBe('No refunds');
+  });
+
   it('stays on loopback, unless one of its kiosks was elsewhere', async () => {
     const inspected = unwrap(await inspectBackup(sheet.file, sheet.code));
     const { members } = inspected.metadata;

@@ -6,7 +6,7 @@ import { KIOSK_ID_MAX } from '../../../shared/constants';
 import { computeMargin } from '../../../shared/domain/reserves/unseen';
 import { findKey, type KeyRecord, mergeKeys, toKnownKey } from '../../../shared/domain/site/keys';
 import { toKnownTimeZone } from '../../../shared/domain/site/region';
-import { type KioskSpec, type SiteFile, siteIdSchema } from '../../../shared/domain/site/site';
+import { type KioskSpec, pickVenueSettings, type SiteFile, siteIdSchema } from '../../../shared/domain/site/site';
 import { localized } from '../../../shared/i18n/messages';
 import type { ShopReader } from '../../core/tickets';
 import { isLoopback } from '../../io/mesh/addresses';
@@ -166,7 +166,7 @@ export async function restoreAsNewSite(
   const site: SiteFile = {
     site: siteId,
     uid,
-    ...metadata.venueSettings,
+    ...pickVenueSettings(metadata.venueSettings),
     // The log keeps its own time zone. A site file must name one that this machine knows.
     timeZone: toKnownTimeZone(metadata.venueSettings.timeZone),
     kiosks: [{ id: kiosk, ...member, keys: pin }],

@@ -17,7 +17,7 @@ import { PAYMENT_KINDS } from '../money/money';
 import { centsSchema, MAX_AMOUNT_CENTS, paymentSchema, tickedChecksSchema } from '../money/payment';
 import { ticketNumberSchema } from '../reserves/reserves';
 import { FEATURES } from '../site/features';
-import { categorySchema, nameIdSchema, newEventSchema, newIsoTimeSchema, venueSettingsSchema } from '../site/site';
+import { categorySchema, nameIdSchema, newEventSchema, newIsoTimeSchema, ticketLineSchema, venueSettingsSchema } from '../site/site';
 
 const fact = <Kind extends string, Key extends z.ZodRawShape, Value extends z.ZodType>(kind: Kind, key: Key, value: Value) =>
   z.strictObject({ kind: z.literal(kind), ...key, value });
@@ -69,6 +69,7 @@ export const movementSchema = fact(
 
 export const factSchema = z.discriminatedUnion('kind', [
   fact('venue', {}, venueSettingsSchema.pick({ place: true, region: true }).extend({ timeZone: z.string().max(64) })),
+  fact('ticketLine', {}, ticketLineSchema.min(1).nullable()),
 
   fact('event', event, z.literal(true)),
   fact('name', event, spec.name),
@@ -135,6 +136,7 @@ export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 /** Returns the command version that the log needs to take a fact. */
 export function getFactVersion(fact: Fact | Movement): number {
   if (fact.kind === 'movement') return fact.value.direction === 'drop' ? FEATURES.safeDrops : 1;
+  if (fact.kind === 'ticketLine') return FEATURES.ticketLine;
   if (fact.kind === 'code' && fact.alias !== undefined) return FEATURES.codeAliases;
   if ((fact.kind === 'visit' || fact.kind === 'guest') && fact.value?.byCount) return FEATURES.countedEntries;
   return Math.max(FEATURES.merges, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);

@@ -41,6 +41,8 @@ export const FEATURES = {
   replacedLists: 5,
   /** A `merge` has the details that the log needs to word it. */
   mergeDetails: 5,
+  /** A site can print a line of its own on its tickets. */
+  ticketLine: 5,
 } as const;
 
 export type Feature = keyof typeof FEATURES;

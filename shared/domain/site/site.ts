@@ -103,6 +103,7 @@ const kioskSpecSchema = z.strictObject({
 export type KioskSpec = z.infer<typeof kioskSpecSchema>;
 
 export const PLACE_LENGTH_MAX = 120;
+export const TICKET_LINE_LENGTH_MAX = 120;
 
 /** The settings that all kiosks of a site share. They are in the first entry of the log, and the `site` command corrects them. */
 export const venueSettingsSchema = z.strictObject({
@@ -113,14 +114,21 @@ export const venueSettingsSchema = z.strictObject({
   /** The name of the venue. */
   place: z.string().max(PLACE_LENGTH_MAX),
 });
-export type VenueSettings = Readonly<z.infer<typeof venueSettingsSchema>>;
+
+/** The site's own line on its tickets, such as its refund terms or a sponsor. An empty one is not printed. */
+export const ticketLineSchema = z.string().trim().max(TICKET_LINE_LENGTH_MAX);
+
+/** The settings as the state has them. Only the `site` command adds a ticket line, so neither a site file nor the first entry has one. */
+export const savedVenueSettingsSchema = venueSettingsSchema.extend({ ticketLine: ticketLineSchema.optional() });
+export type VenueSettings = Readonly<z.infer<typeof savedVenueSettingsSchema>>;
 
 /** The settings as they may be requested. Runtimes know different time zones, so the log's schema must not ask. */
 export const newVenueSettingsSchema = venueSettingsSchema.extend({
   timeZone: z.string().max(64).refine(isTimeZone, 'is not a time zone that this machine knows'),
 });
 
-export function pickVenueSettings({ currency, timeZone, region, place }: VenueSettings): VenueSettings {
+/** Returns the settings that a site file has. */
+export function pickVenueSettings({ currency, timeZone, region, place }: VenueSettings) {
   return { currency, timeZone, region, place };
 }
 

@@ -45,6 +45,8 @@ export const flows: Catalogue['flows'] = {
 
   venue: {
     title: 'Name, Zeitzone, Region',
+    ticketLine: 'Zeile auf jedem Ticket (optional)',
+    ticketLineHint: 'Zum Beispiel Ihre Regeln für Erstattungen oder ein Sponsor.',
     keepTimes: (n) =>
       `Uhrzeit ${n === 1 ? 'der kommenden Veranstaltung' : `von ${n} kommenden Veranstaltungen`} in der neuen Zeitzone beibehalten`,
     done: 'Für alle Kioske gespeichert. Schon gedruckte Tickets bleiben gültig.',

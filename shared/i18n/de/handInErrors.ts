@@ -44,6 +44,7 @@ export const handInErrors = {
     'die übergebenen Daten enthalten Vorräte, die diesem Standort fehlen. Die folgenden Tickets können also offline verkauft worden sein; mit der Übernahme werden sie gesperrt, bis ihre Verkäufe eintreffen oder die Leitung sie freigibt',
 
   lost_reserve_withheld: (reserve, kiosk, event, tickets) => `Vorrat ${formatId(reserve)} von Kiosk ${kiosk}: ${event} ${tickets}`,
+  lost_ticket_line: (line) => (line === '' ? 'Tickets haben keine Zeile des Standorts' : `die Zeile auf Tickets lautet „${line}“`),
   lost_venue: (place, timeZone, region) => `der Veranstaltungsort ist ${listParts(place, timeZone, region)}`,
   lost_event: (event) => `neue Veranstaltung: ${event}`,
   lost_name: (event, name) => `${event} heißt jetzt ${name}`,

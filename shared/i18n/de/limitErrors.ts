@@ -15,6 +15,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   packages: 'Pakete',
   pin: 'PIN',
   place: 'Name des Standorts',
+  ticketLine: 'Zeile auf Tickets',
   price: 'Preis in Cent',
   quota: 'Kontingent',
   reason: 'Grund',

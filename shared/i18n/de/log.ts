@@ -222,6 +222,7 @@ export const commands: Catalogue['commands'] = {
   pinReset: (clerk) => `Neue PIN für ${clerk}, mit dem Rücksetzcode des Notfallblatts`,
   resetCode: 'Neuer Rücksetzcode für das Notfallblatt',
   update: { 'take-turn': 'Neustart für ein Update anmelden', 'end-turn': 'Neustart abmelden', finish: 'Update abschließen' },
+  ticketLine: (line) => (line === '' ? 'keine Zeile auf Tickets' : `Zeile auf Tickets „${line}“`),
   siteChanged: (details) => `Standort geändert: ${details}`,
   permissions: (list) => (list === '' ? 'keine Berechtigungen' : `Berechtigungen: ${list}`),
   newPin: 'neue PIN',

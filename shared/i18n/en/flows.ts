@@ -45,6 +45,8 @@ export const flows = {
 
   venue: {
     title: 'Name, time zone, region',
+    ticketLine: 'Line on every ticket (optional)',
+    ticketLineHint: 'For example your refund terms, or a sponsor.',
     keepTimes: (n: number) => `Keep the time of day of ${n === 1 ? 'the coming event' : `${n} coming events`}, in the new time zone`,
     done: 'Saved for all kiosks. Tickets that are already printed stay valid.',
   },

@@ -44,6 +44,7 @@ export const handInErrors = {
 
   lost_reserve_withheld: (reserve: string, kiosk: number, event: string, tickets: string) =>
     `reserve ${formatId(reserve)} of kiosk ${kiosk}: ${event} ${tickets}`,
+  lost_ticket_line: (line: string) => (line === '' ? 'tickets have no line of the site' : `the line on tickets is "${line}"`),
   lost_venue: (place: string, timeZone: string, region: string) => `the venue is ${listParts(place, timeZone, region)}`,
   lost_event: (event: string) => `new event: ${event}`,
   lost_name: (event: string, name: string) => `${event} is renamed to ${name}`,

@@ -10,6 +10,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   place: 'site’s name',
   price: 'price, in cents,',
   ticketIndexes: 'tickets',
+  ticketLine: 'line on tickets',
 };
 
 export const limitErrors = {

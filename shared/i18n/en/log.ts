@@ -221,6 +221,7 @@ export const commands = {
   pinReset: (clerk: string) => `New PIN for ${clerk}, by the emergency sheet’s reset code`,
   resetCode: 'New reset code for the emergency sheet',
   update: { 'take-turn': 'Turn to restart for an update', 'end-turn': 'End of the turn to restart', finish: 'Finish the update' },
+  ticketLine: (line: string) => (line === '' ? 'no line on tickets' : `line on tickets “${line}”`),
   siteChanged: (details: string) => `Site changed: ${details}`,
   permissions: (list: string) => (list === '' ? 'no permissions' : `permissions: ${list}`),
   newPin: 'new PIN',

@@ -32,6 +32,7 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
   await run(`pass-list import ${await write('passes.csv', 'Guest,Tickets,Player\nRosa Delgado,2,Sam Lee\n')} --event derby`);
   await run('list decline presale-1 --events derby');
 
+  await run('site --ticket-line No refunds after kick-off');
   await run('shift drop 20');
   await run('shift close 62 --checks 1042');
   await run('shift open 50');

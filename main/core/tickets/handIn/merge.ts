@@ -28,6 +28,7 @@ export const merge: CommandHandler<MergeCommand> = {
 function mergeFact(state: State, fact: Fact, command: MergeCommand, slot: Slot): boolean {
   switch (fact.kind) {
     case 'venue':
+    case 'ticketLine':
       return mergeVenue(state, fact);
     case 'package':
       return mergePackage(state, fact);

@@ -28,6 +28,11 @@ export const SITE = {
       },
       timeZone: 'in venue',
       region: 'in venue',
+      ticketLine: {
+        kind: 'ticketLine',
+        read: ({ ticketLine }) => [{ value: ticketLine || null }],
+        describe: ({ value }) => localized('lost_ticket_line', value ?? ''),
+      },
     },
   } satisfies Nested<ShopReader, VenueSettings>,
 } satisfies SubjectTable;

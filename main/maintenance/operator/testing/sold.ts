@@ -115,13 +115,16 @@ export async function createTestSite(folder: string, kiosks = 2): Promise<string
   return file;
 }
 
-/** Like `createTestSite`, but also writes a data folder of kiosk 1 with some sales. */
-export async function createSoldSite(folder: string, data: string): Promise<string> {
+/** Like `createTestSite`, but also writes a data folder of kiosk 1 with some sales, and then these commands. */
+export async function createSoldSite(folder: string, data: string, commands: readonly Record<string, unknown>[] = []): Promise<string> {
   const file = await createTestSite(folder);
   const enrolments = listPinnedEnrolments(unwrap(await loadSite(file)));
   await writeDataFolder(
     data,
-    makeHistory(20, (slot) => (slot === 1 ? { ...BOOTSTRAP, enrolments: [...enrolments] } : valueAt(slot))).entries,
+    makeHistory(20 + commands.length, (slot) => {
+      if (slot > 20) return { kind: 'batch', at: 0, commands: [createCommand(slot, commands[slot - 21]!)] };
+      return slot === 1 ? { ...BOOTSTRAP, enrolments: [...enrolments] } : valueAt(slot);
+    }).entries,
   );
   return file;
 }

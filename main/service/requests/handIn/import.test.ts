@@ -9,6 +9,7 @@ import { DATA_FORMAT } from '../../../../shared/constants';
 import { importWords } from '../../../../shared/terminal/handIn/import';
 import { splitWords } from '../../../../shared/terminal/words';
 import { tempPath } from '../../../../shared/testing/folder';
+import { ShopState } from '../../../core/tickets';
 import { recovery } from '../../../core/tickets/fixtures';
 import { formatResponse } from '../../../io/client/format';
 import { LEDGER_FILE, readLedger } from '../../../io/storage/ledgerFile';
@@ -137,6 +138,22 @@ it('leaves out a pay-out that was entered again, unless it is asked for', async 
     return site.shop.shifts.view(1)!.expected;
   };
   expect([await expectAfter('--accept'), await expectAfter(`--accept ${option}`)]).toEqual([8_500, 7_000]);
+});
+
+it.each([
+  ['', 'No refunds'],
+  ['No refunds', 'Go Gauchos'],
+  ['No refunds', ''],
+])("enters the other log's change of the line on tickets from '%s' to '%s', beside the site's own new name", async (before, after) => {
+  const site = new TestLog();
+  site.execute({ op: 'site', ticketLine: before });
+  const [other, file] = [site.fork(), tempPath('source')];
+  site.apply(recovery());
+  site.execute({ op: 'site', place: 'Hall' });
+  other.execute({ op: 'site', ticketLine: after });
+  await writeDataFolder(file, other.entries);
+  expect(await runImport(site, importWords.parse([file, '--accept']))).toMatchObject({ ok: true, changes: 1 });
+  expect(new ShopState(site.shop.snapshot()).venueSettings).toMatchObject({ place: 'Hall', ticketLine: after });
 });
 
 it('enters the sales at once, and asks before it enters more', async () => {

@@ -2,7 +2,7 @@
 import type { FactOf } from '../../../../../shared/domain/handIn/facts';
 import type { State } from '../../handler';
 
-export function mergeVenue({ site }: State, { value }: FactOf<'venue'>): boolean {
-  site.changeVenue(value);
+export function mergeVenue({ site }: State, fact: FactOf<'venue' | 'ticketLine'>): boolean {
+  site.changeVenue(fact.kind === 'venue' ? fact.value : { ticketLine: fact.value ?? '' });
   return true;
 }
