@@ -1,3 +1,4 @@
+import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { unwrap } from '../../main/app/cli/command';
@@ -15,6 +16,8 @@ import { audit } from '../../main/maintenance/operator/audit';
 import { inspectBackup, restoreAsNewSite } from '../../main/maintenance/operator/newSite';
 import { openSource } from '../../main/maintenance/operator/source';
 import { loadTrustAnchor } from '../../main/maintenance/operator/trustAnchor';
+import type { ShowResponse } from '../../shared/api/responses';
+import { LINKED_COMMANDS_VERSION } from '../../shared/domain/site/versions';
 import { DEPTH } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
 import { Site } from '../harness/site';
@@ -72,6 +75,22 @@ async function expectToContinue(sample: string): Promise<void> {
 }
 
 it.for(RELEASES)('a kiosk continues with the data of release %s', (version) => expectToContinue(path.join(RELEASES_FOLDER, version)));
+
+it('a kiosk with the oldest log backs up, and turns on the commands of the previous release by itself', { timeout: 400_000 }, async () => {
+  const site = new Site();
+  onTestFinished(() => site.remove());
+  await unpackSample(path.join(RELEASES_FOLDER, RELEASES[0]!), site);
+  await site.start(SAMPLE_KIOSK);
+  const target = path.join(site.folder, 'stick');
+  await mkdir(target);
+  await site.askUntilOk(SAMPLE_KIOSK, { op: 'backups', target });
+  const listVersions = async () => {
+    const { log } = await site.askUntilOk<ShowResponse>(SAMPLE_KIOSK, { op: 'show' });
+    return log.filter(({ kind }) => kind === 'version').map(({ version }) => version);
+  };
+  // A backup has a low priority, so on a busy machine it can outlast the usual timeouts.
+  await expect.poll(listVersions, { timeout: 300_000, interval: 500 }).toEqual([LINKED_COMMANDS_VERSION]);
+});
 
 const isSaving = process.env.QK_SAVE_SAMPLE !== undefined;
 if (isSaving || DEPTH === 'nightly')

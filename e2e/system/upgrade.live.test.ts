@@ -11,8 +11,8 @@ import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import type { TraceResponse } from '../../shared/commands/site/trace';
-import { COMMANDS_VERSION, FIRST_RELEASES, OLDEST_RELEASE, PERMISSIONS } from '../../shared/constants';
-import { findNeededRelease, isOlderVersion } from '../../shared/domain/site/versions';
+import { COMMANDS_VERSION, OLDEST_RELEASE, PERMISSIONS } from '../../shared/constants';
+import { findNeededRelease, LINKED_COMMANDS_VERSION } from '../../shared/domain/site/versions';
 import { skipBecause } from '../../shared/testing/skip';
 import { removeAfterTest } from '../harness/liveSite';
 import { FORK_PATTERN } from '../harness/lyingDisk';
@@ -23,9 +23,8 @@ import { Site } from '../harness/site';
 const KIOSKS = [1, 2, 3];
 /** The last release before this version. A release would learn nothing from selling beside itself. */
 const LAST_RELEASE = RELEASES.findLast((version) => version !== APP_VERSION)!;
-const LAST_COMMANDS_VERSION = FIRST_RELEASES.findLastIndex((first) => !isOlderVersion(LAST_RELEASE, first)) + 1;
 /** The command version is that of the current sources, unless they have not raised it yet. */
-const NEXT_VERSIONS = { app: '99.0.0', commands: LAST_COMMANDS_VERSION + 1 };
+const NEXT_VERSIONS = { app: '99.0.0', commands: LINKED_COMMANDS_VERSION + 1 };
 /** The pause between sales, which keeps them from starving the rest of the test. */
 const PAUSE_MS = 20;
 /** A backup has a low priority, so on a busy machine it can outlast the usual timeouts. */

@@ -32,9 +32,14 @@ export function isTooOld({ notSellingCause }: Pick<KioskView, 'notSellingCause'>
 /**
  * Returns the kiosks that keep an update from being finished: they run another version, have yet to restart, or are voters and away. One
  * without a vote that is off asks for its update when it is switched on.
+ * @param otherVersion a version that will do besides this kiosk's own
  */
-export function listKiosksNotUpdated({ kiosks, appVersion }: Pick<KioskView, 'kiosks' | 'appVersion'>): readonly KioskId[] {
-  return kiosks.filter((kiosk) => (isOnline(kiosk) ? !runsVersion(kiosk, appVersion) : isMember(kiosk))).map(({ id }) => id);
+export function listKiosksNotUpdated(
+  { kiosks, appVersion }: Pick<KioskView, 'kiosks' | 'appVersion'>,
+  otherVersion = appVersion,
+): readonly KioskId[] {
+  const isUpdated = (kiosk: KioskSummary) => runsVersion(kiosk, appVersion) || runsVersion(kiosk, otherVersion);
+  return kiosks.filter((kiosk) => (isOnline(kiosk) ? !isUpdated(kiosk) : isMember(kiosk))).map(({ id }) => id);
 }
 
 /** Returns the kiosks without a vote that are off, and so may miss the end of an update. */

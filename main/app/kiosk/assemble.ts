@@ -25,6 +25,7 @@ import { readCode } from '../../service/requests/gate/codes';
 import { SetAsideSales } from '../../service/requests/handIn/setAsideSales';
 import { Requests } from '../../service/requests/requests';
 import { Reprinter } from '../../service/requests/sales/reprint';
+import { AutomaticFinish } from '../../service/requests/site/automaticFinish';
 import { createInviter } from '../../service/requests/site/invite';
 import { Submitter } from '../../service/requests/submitter';
 import { PinGuard } from '../../service/signIn/pinGuard';
@@ -63,8 +64,10 @@ export function assemble(options: KioskOptions, data: KioskData, listener: Kiosk
   const updater = new Updater({ self: self.id, engine, requests: counter.service, onChange: () => feed.scheduleUrgentUpdate() });
   const oldLedgers = new OldLedgers(base, counter.submitter);
   const status: Status = new Status(base, { ...counter, updater, oldLedgers });
+  const automaticFinish = new AutomaticFinish({ ...base, submitter: counter.submitter });
+  const unprintedSales = new UnprintedSales(engine);
   const { store, dataFolder } = data;
-  return { ...base, ...counter, store, dataFolder, updater, oldLedgers, status, unprintedSales: new UnprintedSales(engine) };
+  return { ...base, ...counter, store, dataFolder, updater, automaticFinish, oldLedgers, status, unprintedSales };
 }
 
 /**

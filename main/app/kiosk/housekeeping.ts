@@ -21,15 +21,16 @@ function keepHouse({ status, driver, links, setAsideSales, oldLedgers }: Parts):
 
 /**
  * Saves the PINs' back-off, the incidents and the keyring, sends this kiosk's status report if it has changed, starts a backup if one is
- * due, reloads any changed site files, and closes links that are no longer allowed.
+ * due, brings an old log to the previous release's commands, reloads any changed site files, and closes links that are no longer allowed.
  */
-export async function runPeriodicTasks({ pins, incidents, files, status, driver, backups, links }: Parts): Promise<void> {
+export async function runPeriodicTasks({ pins, incidents, files, status, driver, backups, automaticFinish, links }: Parts): Promise<void> {
   pins.tick();
   incidents.tick();
   void files.flushKeyring();
   status.announce();
   if (driver.hasFailed) return;
   backups.tick();
+  void automaticFinish.tick();
   await files.tick();
   links.tick();
 }

@@ -25,7 +25,8 @@ function checkMembers({ feed }: HandlerDeps): LocalizedMessage | null {
   return kiosk === undefined ? null : localized('not_updated', kiosk);
 }
 
-async function backUp({ backups }: HandlerDeps): Promise<LocalizedMessage | null> {
+/** Makes a backup that has all sales so far. Resolves with why there is none, or with null. */
+export async function backUp({ backups }: Pick<HandlerDeps, 'backups'>): Promise<LocalizedMessage | null> {
   // A backup that is already running lacks the newest sales.
   if (backups.state.isRunning) await backups.backUp();
   const { lastGoodAt } = backups.state;
