@@ -82,7 +82,7 @@ function listFields(saved: readonly PackageLine[], toCome: readonly EventState[]
 export function readContents(form: PackageForm, view: KioskView, now: number, saved: readonly PackageLine[] = []) {
   const allEvents = sortByDate(view.events, now);
   const toCome = allEvents.filter((event) => isStillToCome(event, now));
-  const listNamesakes = createNamesakeFinder(view.events, view.update.commandsVersion);
+  const listNamesakes = createNamesakeFinder(view.events, view.update);
   const matchPrice: MatchPrice = (event, line) => findPrice(event, line, listNamesakes({ tickets: [line] }, event));
   const savesNames = supports(view.update, 'priceNames');
   const fields = listFields(saved, toCome, matchPrice, savesNames);

@@ -111,14 +111,12 @@ describe('the cart', () => {
     expect(kiosk.calls('execute').map((request) => 'pickUp' in request && request.pickUp)).toEqual(['Elm School', 'Elm School', false]);
   });
 
-  it('can drop its pick-up, and offers none before the update is finished', async () => {
+  it('can drop its pick-up', async () => {
     await open();
     await tap(ADULT, 'Keep for pick-up');
     await fill('Pick-up name', 'Kim');
     await tap('Keep', 'For pick-up: Kim', 'No pick-up');
     expect(read('.cart-pick-up')).toBe('Keep for pick-up');
-    await kiosk.push('view', makeSellingView({ update: { ...makeSellingView().update, commandsVersion: 3 } }));
-    expect(read('.cart-pick-up')).toBe('');
   });
 
   it('has one row that names and sets the selected line, and needs a line', async () => {

@@ -58,7 +58,7 @@ interface PartProps {
 function GateForm({ view, gate }: PartProps) {
   const { field, text, editText, isManual, resetInput, enterTyped, mayType, mode, modes, setMode, chosenEvent, chooseEvent } = gate;
   const hasLists = view.lists.length > 0;
-  const takesLetters = isManual && mayType && (hasLists || offersGroups(view, mode));
+  const takesLetters = isManual && mayType && (hasLists || offersGroups(mode));
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
     void enterTyped({ code: text });

@@ -5,7 +5,6 @@ import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/gate/a
 import { CUSTOMER_NAME_LENGTH_MAX } from '../../shared/constants';
 import { GATE_NAMES_MAX } from '../../shared/domain/gate/groups';
 import { LIST_CODE_PATTERN } from '../../shared/domain/gate/listCodes';
-import { supports } from '../../shared/domain/site/features';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery } from '../api/queries';
 import { isOffline } from '../features/stock/offline';
@@ -31,8 +30,8 @@ export function parseTicketNumber(text: string): ManualTicketRef | null {
 }
 
 /** Whether the gate offers groups and names. Guests leave one by one. */
-export function offersGroups({ update }: KioskView, mode: GateMode): boolean {
-  return supports(update, 'groups') && mode !== 'out';
+export function offersGroups(mode: GateMode): boolean {
+  return mode !== 'out';
 }
 
 /** Returns typed text if it may be a name, and otherwise undefined. */
@@ -68,7 +67,7 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
     }),
     enabled: ticket !== null && isPermitted,
   });
-  const hasGroups = offersGroups(view, mode);
+  const hasGroups = offersGroups(mode);
   const name = hasGroups ? parseName(text) : undefined;
   const { data: groups } = useQuery({
     ...routeQuery('gateGroups', { ...(name === undefined ? { sale: ticket?.sale ?? '' } : { name }), ...gateField }),

@@ -104,7 +104,7 @@ export function useGate(view: KioskView) {
     field.current?.select();
     if (number !== null && (code.length < LIST_CODE_LENGTH_MIN || (await isForKeypad(number)))) return resetInput(code);
     if (code === '') return;
-    const name = isManual && mayType && offersGroups(view, mode) ? parseName(code) : undefined;
+    const name = isManual && mayType && offersGroups(mode) ? parseName(code) : undefined;
     if (name !== undefined && (view.lists.length === 0 ? !TICKET_PATTERN.test(code) : await isListedName(name))) return resetInput(code);
     // A ticket's code proves itself, however slowly it was typed. Without guest lists, nothing else can admit anybody.
     const isByHand = view.lists.length > 0 && !listReadings(typed, false).some((reading) => TICKET_PATTERN.test(reading));

@@ -142,10 +142,7 @@ it('asks whether the first of some names is a header', async () => {
   expect(textOf()).toContain('2 guests · 2 tickets');
 });
 
-it.each([
-  ['before the update is finished', makeView({ update: { ...VIEW.update, commandsVersion: 3 } })],
-  ['to a clerk who may not see the files on the drives', makeView({ session: makeSession({ clerk: BEN }) })],
-])('is not offered %s', async (_, view) => {
-  await render(<PassListButton view={view} />);
+it('is not offered to a clerk who may not see the files on the drives', async () => {
+  await render(<PassListButton view={makeView({ session: makeSession({ clerk: BEN }) })} />);
   expect(findAll('button')).toEqual([]);
 });

@@ -7,7 +7,6 @@ import type { KioskView } from '../../shared/api/service';
 import type { RequiredApproval } from '../../shared/api/session';
 import type { PassListPreview, PassListRequest } from '../../shared/commands/sales/passList';
 import { countAdded, countSaleTickets, type Reduction } from '../../shared/domain/sales/passList';
-import { supports } from '../../shared/domain/site/features';
 import { type Answers, getAdmitting } from '../../shared/guestFiles/filters';
 import { type PassSelection, rethrowForPasses, selectPasses } from '../../shared/guestFiles/passes';
 import type { Sheet } from '../../shared/guestFiles/sheet';
@@ -35,7 +34,7 @@ interface PassListProps {
 /** Opens the import. Like the other imports, it shows the files on the kiosk's drives, and so is only for those who manage events. */
 export function PassListButton({ view }: Pick<PassListProps, 'view'>) {
   const [isOpen, setOpen] = useState(false);
-  if (!supports(view.update, 'pickUps') || !hasAccess(view.session, ['events'])) return null;
+  if (!hasAccess(view.session, ['events'])) return null;
   return (
     <>
       <Button icon={ListPlus} onClick={() => setOpen(true)}>

@@ -2,7 +2,6 @@ import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { isReferencedKind } from '../../shared/domain/money/bankChecks';
 import type { Payment } from '../../shared/domain/money/payment';
-import { supports } from '../../shared/domain/site/features';
 import { namePayment } from '../../shared/i18n/checkText';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
@@ -60,11 +59,9 @@ export function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; 
         {[messages.result.sale(sale.sale), formatMoney(sale.total, currency), namePayment(sale.payment, messages)].join(' · ')}
       </p>
       <p>{messages.sales.editPaymentText}</p>
-      {supports(view.update, 'bankChecks') && (
-        <Button disabled={busy} onClick={() => setReferencing(true)}>
-          {messages.checks.other}
-        </Button>
-      )}
+      <Button disabled={busy} onClick={() => setReferencing(true)}>
+        {messages.checks.other}
+      </Button>
       <ErrorLine error={error} />
       <DialogActions>
         <Button disabled={busy} onClick={() => setCash(0)}>

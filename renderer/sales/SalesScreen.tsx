@@ -4,7 +4,6 @@ import { useMemo, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
-import { getPaymentVersion } from '../../shared/domain/money/bankChecks';
 import { PAYMENT_KINDS } from '../../shared/domain/money/money';
 import { findSaleName } from '../../shared/domain/sales/sales';
 import { namePayment } from '../../shared/i18n/checkText';
@@ -62,7 +61,6 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
       onChange={(id) => update({ [name]: id })}
     />
   );
-  const paymentKinds = PAYMENT_KINDS.filter((kind) => getPaymentVersion({ kind }) <= view.update.commandsVersion);
   const kioskOptions = view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }));
   const mainFilters = (
     <>
@@ -131,7 +129,7 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
             onChange={(clerk) => update({ clerk })}
           />
           {renderPicker('kiosk', kioskOptions)}
-          {renderPicker('payment', toOptions(paymentKinds, messages.payment.kinds))}
+          {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
           {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}
         </div>
       )}

@@ -2,7 +2,6 @@ import { Bookmark, X } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { CartLine } from '../../shared/api/checkout';
 import { findLineNames, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
-import { supports } from '../../shared/domain/site/features';
 import { isOffline } from '../features/stock/offline';
 import { describeContents, describeLateness, describeObstacle } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';
@@ -74,7 +73,7 @@ export function CartList({ school }: { readonly school: string }) {
   const refused = useCheckout(describeRefusal);
   const hold = useCheckout((state) => findHold(state, state.draft.hold, state.draft.cart));
   const pickUp = useCheckout(({ draft }) => draft.pickUp);
-  const mayKeep = useCheckout(({ view }) => supports(view.update, 'pickUps') && !isOffline(view));
+  const mayKeep = useCheckout(({ view }) => !isOffline(view));
   const [isTooLong, setTooLong] = useState(false);
   const panel = useSelectionInView<HTMLDivElement>(`${lines.findIndex((line) => line.isSelected)} of ${lines.length}`);
   const list = useRef<HTMLUListElement>(null);

@@ -1,5 +1,4 @@
 import { Signature } from 'lucide-react';
-import { supports } from '../../shared/domain/site/features';
 import { ReferenceDialog, useReference } from '../features/cash/ReferenceDialog';
 import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
@@ -12,10 +11,7 @@ export const askForReference = () => dispatch({ type: 'ask', kind: 'reference' }
 
 /** Offers a check or an invoice. It is in the cart, because a low screen has no room beside Cash and Card. */
 export function OtherPaymentButton() {
-  const isOffered = useCheckout(
-    ({ view, draft }) =>
-      supports(view.update, 'bankChecks') && !isOffline(view) && totalPrice(draft.cart) > 0 && !('reference' in draft.tender),
-  );
+  const isOffered = useCheckout(({ view, draft }) => !isOffline(view) && totalPrice(draft.cart) > 0 && !('reference' in draft.tender));
   return (
     isOffered && (
       <Button kind="quiet" className="cart-other-payment" icon={Signature} onClick={askForReference}>

@@ -41,8 +41,3 @@ it('a check is not sold while the kiosk is cut off', async () => {
   expect(textOf()).toContain('checks and invoices need the network');
   expect(isDisabled('Sell')).toBe(true);
 });
-
-it('the button waits for the update', async () => {
-  await open({ update: { ...makeView().update, commandsVersion: 3 } });
-  expect(() => isDisabled('Check or invoice')).toThrow('0 controls');
-});

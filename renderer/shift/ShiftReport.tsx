@@ -7,7 +7,6 @@ import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, ShiftReport as Report } from '../../shared/domain/money/shifts';
-import { supports } from '../../shared/domain/site/features';
 import {
   compareWithLastCount,
   type EntryList,
@@ -57,7 +56,6 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   const renderList = (name: keyof typeof lists) => <Entries list={lists[name]} shift={shift} view={view} />;
   const warnings = useWarnings(shift, view);
   const [isRecounting, setRecounting] = useState(false);
-  const waitsForUpdate = !supports(view.update, 'recounts');
   const print = useCall('printShiftReport');
   const printReport = () =>
     print.mutate(shift.shift, {
@@ -83,8 +81,8 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
             </Button>
           )}
           {shift.closed !== null && (
-            <Button icon={Calculator} disabled={waitsForUpdate} onClick={() => setRecounting(true)}>
-              {messages.shift.recount[waitsForUpdate ? 'waits' : 'title']}
+            <Button icon={Calculator} onClick={() => setRecounting(true)}>
+              {messages.shift.recount.title}
             </Button>
           )}
           <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>

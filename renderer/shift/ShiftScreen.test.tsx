@@ -28,8 +28,8 @@ const DONE = { ...APPLIED, op: 'shift', shift: 3, expected: 16_100 } as const;
 const sent = () => kiosk.calls('execute').map((request) => request.op === 'shift' && request.action);
 const toasts = () => texts('[data-testid=toast]', document.body).filter(Boolean);
 
-function open(shift: ShiftReport | BlindShiftReport | null = makeShift(), others: ShiftReport[] = [], update = makeView().update) {
-  const view = makeView({ session: makeSession({ shift }), update });
+function open(shift: ShiftReport | BlindShiftReport | null = makeShift(), others: ShiftReport[] = []) {
+  const view = makeView({ session: makeSession({ shift }) });
   const shiftReport = (number: number) => others.find((other) => other.shift === number) ?? shift;
   return render(
     <>
@@ -64,11 +64,6 @@ describe('a safe drop', () => {
     expect(textOf()).toMatch(/Safe drops.*Ann, approved by Ben.*-\$100\.00/);
     await tap('Print the slip');
     expect(kiosk.calls('printDropSlip')).toEqual([{ shift: 3, drop: 'bag' }]);
-  });
-
-  it('is not offered before the update is finished', async () => {
-    await open(makeShift(), [], { ...makeView().update, commandsVersion: 3 });
-    expect(textOf()).not.toContain('Safe drop');
   });
 });
 
@@ -282,14 +277,6 @@ describe('the report', () => {
     await tap('Miscounted', 'Record $170.00');
     expect(kiosk.calls('execute')).toMatchObject([{ op: 'recount', shift: 3, counted: 17_000, reason: 'Miscounted' }]);
     expect(toasts()).toEqual(['Recount recorded. Difference: $9.00 over.']);
-  });
-
-  it('says that a recount waits until the update is finished', async () => {
-    await open(makeShift({ closed: { ...CLOSING, counted: 170_000, difference: 153_900 } }), [], {
-      ...makeView().update,
-      commandsVersion: 2,
-    });
-    expect(isDisabled('Recount waits for “Finish the update”')).toBe(true);
   });
 
   it('has the rounding, the corrections and the cancelled card sales', async () => {

@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { supports } from '../../shared/domain/site/features';
 import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/cash/DrawerDialog';
 import { useNoSale } from '../features/cash/useNoSale';
@@ -88,11 +87,9 @@ export function ShiftScreen({ view }: { view: KioskView }) {
               <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
                 {messages.shift.out}
               </Button>
-              {supports(view.update, 'safeDrops') && (
-                <Button icon={Vault} onClick={() => setDrawerStep('drop')}>
-                  {messages.safeDrop.title}
-                </Button>
-              )}
+              <Button icon={Vault} onClick={() => setDrawerStep('drop')}>
+                {messages.safeDrop.title}
+              </Button>
               <Button kind="primary" icon={LockKeyhole} onClick={() => startCount(shownNumber)}>
                 {messages.shift.close}
               </Button>

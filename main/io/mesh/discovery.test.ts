@@ -54,7 +54,7 @@ it('doubles the time between queries from a second up to an hour, and begins aga
   expect(readAnnouncement(listResponses()[0]!, ownHost, UID)).toEqual({ ...SELF, host: ownHost });
 });
 
-it('announces an empty TXT record, in a packet of its own, because 0.9.0 reads only announcements of 240 bytes', async () => {
+it('announces an empty TXT record, in a packet of its own, because a kiosk reads only announcements of 240 bytes', async () => {
   await vi.advanceTimersByTimeAsync(500);
   const [announcement, text] = listResponses();
   expect(announcement).toHaveLength(240);

@@ -91,7 +91,10 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
   );
 }
 
-/** Starting over replaces a site file in the home folder, so a power cut or an old command line may ask it for a kiosk that it lacks. */
+/**
+ * Returns advice to append if a site file lacks the kiosk, or '' if there is none. Starting over replaces the site file in the home folder, so
+ * a power cut or an old command line can lead to this.
+ */
 function adviseOnMissingKiosk(site: SiteFile, file: string): string {
   if (isInstalled()) return replacementRemedy(file, '') === '' ? '' : `; ${REPEAT_JOINING}`;
   const joined = readJoinedKiosk();

@@ -42,9 +42,7 @@ export class Actions {
         state,
         response,
         progress,
-        ...(command.op === 'buy' && {
-          quote: { kind: command.payment?.kind ?? 'cash', total: command.expects ?? null, hasHold: command.hold !== undefined },
-        }),
+        ...(command.op === 'buy' && { quote: { kind: command.payment?.kind ?? 'cash', total: command.expects ?? null } }),
         ...(card && { card, answers }),
         ...(refusal && { answerRefusal: refusal }),
       };

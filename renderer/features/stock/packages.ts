@@ -34,7 +34,7 @@ export function withPackages(
   now = getSiteTime(),
 ): readonly EventWithOffers[] {
   if (packages.length === 0) return events;
-  const listNamesakes = createNamesakeFinder(events, update.commandsVersion);
+  const listNamesakes = createNamesakeFinder(events, update);
   const toOffer = (spec: PackageSpec, left: readonly EventState[]): Offer => {
     const namesakes = left.flatMap((event) => listNamesakes(spec, event));
     const offer = { spec, events: left.map(({ id }) => id), namesakes, obstacle: findObstacle(spec, left, namesakes) };
@@ -93,7 +93,7 @@ export function describePackageChanges(
 ): string[] {
   const listPrices = (version: EventState) => {
     const siteEvents = events.map((other) => (other.id === event.id ? version : other));
-    const listNamesakes = createNamesakeFinder(siteEvents, update.commandsVersion);
+    const listNamesakes = createNamesakeFinder(siteEvents, update);
     return (spec: PackageSpec) => spec.tickets.map((line) => findPrice(version, line, listNamesakes(spec, version))?.name);
   };
   const [listOld, listNew] = [listPrices(event), listPrices({ ...event, categories })];

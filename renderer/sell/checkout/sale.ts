@@ -44,7 +44,10 @@ export function submit(state: Checkout, pending: PendingSale): Step {
   ];
 }
 
-/** *Cancel the sale*. Its result names a part in cash, but a colleague's sale has no result, and a cart hides it. */
+/**
+ * Handles *Cancel the sale* for a card sale, and shows how much cash to give back unless the sale's result will say so. A colleague's sale
+ * has no result, and a cart hides it.
+ */
 export function cancelCard(old: Checkout, id: string): Step {
   const [state, cash] = [{ ...old, cancelledCard: id }, findCashOfCard(old, id)];
   const getsResult = old.sale.kind === 'idle' && old.sale.unpaid?.id === id && isEmpty(old.draft);

@@ -2,7 +2,7 @@
 
 import { toNameKey } from '../names';
 // The page loads this file at start-up, so it must not import schemas.
-import { FEATURES, supports } from '../site/features';
+import { FEATURES, supports, type VersionedLog } from '../site/features';
 import type { CategorySpec } from '../site/site';
 import type { Namesake, PackageLine, PackageSpec } from './packageSpec';
 
@@ -36,7 +36,7 @@ export function findMissingLine({ tickets }: Contents, event: PricedEvent, names
  * Returns a function that lists the prices of an event that a package means, but `findPrice` would not find by itself. The selling kiosk
  * compares the names, because Unicode's tables differ between runtimes, and the log must not.
  */
-export function createNamesakeFinder(siteEvents: readonly PricedEvent[], commandsVersion: number) {
+export function createNamesakeFinder(siteEvents: readonly PricedEvent[], log: VersionedLog) {
   const keysByLine = new Map<string, Set<string>>();
   /** A line also goes by its id, and by the names that this id has at the site, except where the line means another price. */
   const getKeys = (line: Line) => {
@@ -51,7 +51,7 @@ export function createNamesakeFinder(siteEvents: readonly PricedEvent[], command
   };
   return ({ tickets }: { readonly tickets: readonly Line[] }, event: PricedEvent): Namesake[] =>
     tickets.flatMap((line) => {
-      if (!supports({ commandsVersion }, 'namesakes')) return [];
+      if (!supports(log, 'namesakes')) return [];
       const { category, name } = line;
       const plain = findPrice(event, line);
       const price =

@@ -9,7 +9,7 @@ import type { TenderKind } from './takings';
  */
 export const SHIFT_PAYMENT_KINDS = ['cash', 'card', 'check', 'invoice', 'free'] as const;
 export type ShiftPaymentKind = (typeof SHIFT_PAYMENT_KINDS)[number];
-/** Checks and invoices are omitted until a shift has had one, because older kiosks don't know them. `getTotals` reads any kind. */
+/** Checks and invoices are omitted until a shift has had one, so that old logs replay to the same state. `getTotals` reads any kind. */
 export type TotalsByPaymentKind = Readonly<
   Record<Exclude<ShiftPaymentKind, ReferencedKind>, PaymentTotals> & Partial<Record<ReferencedKind, PaymentTotals | undefined>>
 >;

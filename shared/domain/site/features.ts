@@ -45,7 +45,12 @@ export const FEATURES = {
 
 export type Feature = keyof typeof FEATURES;
 
+/** The shop's state, or what the page knows of its version. */
+export interface VersionedLog {
+  readonly commandsVersion: number;
+}
+
 /** Reports whether a log has reached the command version of a feature. Until then, some kiosks may not understand it. */
-export function supports(log: { readonly commandsVersion: number }, feature: Feature): boolean {
+export function supports(log: VersionedLog, feature: Feature): boolean {
   return log.commandsVersion >= FEATURES[feature];
 }

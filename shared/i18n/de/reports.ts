@@ -39,7 +39,6 @@ export const shift: Catalogue['shift'] = {
   spansRecovery: 'Diese Schicht war während einer Wiederherstellung offen, daher können Einträge fehlen.',
   recount: {
     title: 'Nachzählung',
-    waits: 'Nachzählung wartet auf „Update abschließen“',
     text: (counted) =>
       `Gezählt wurden ${counted}. Eingeben, was beim Abschluss wirklich in der Kasse war. Der Z-Bericht bleibt, wie er ist.`,
     amount: 'Nachgezählt',

@@ -39,7 +39,6 @@ export const shift = {
   spansRecovery: 'This shift was open across a recovery or a restore, so entries may be missing.',
   recount: {
     title: 'Recount',
-    waits: 'Recount waits for “Finish the update”',
     text: (counted: string) => `${counted} was counted. Enter what was really in the drawer at closing. The Z report stays as it is.`,
     amount: 'Recounted',
     reasons: { mistyped: 'Mistyped', miscounted: 'Miscounted' },

@@ -31,7 +31,7 @@ export const ticketPackage: Handler<'package'> = {
     const current = shop.packages.get(action.id);
     const { events: ids = current?.events } = action;
     const events = shop.events();
-    const listNamesakes = createNamesakeFinder(events, shop.commandsVersion);
+    const listNamesakes = createNamesakeFinder(events, shop);
     const own = sortByDate(events, base.at).filter(({ id }) => ids?.includes(id) ?? true);
     /** A line keeps its saved name. A new one gets the name that its id spells, or else the one that it has at the next event. */
     const addName = (line: PackageLine): PackageLine => {
@@ -55,7 +55,7 @@ export const ticketPackage: Handler<'package'> = {
 export function buildNamesakesField({ packages = [], hold = '' }: BuyRequest, shop: ShopReader) {
   const { inventory, now } = shop;
   const events = shop.events();
-  const listNamesakes = createNamesakeFinder(events, shop.commandsVersion);
+  const listNamesakes = createNamesakeFinder(events, shop);
   const defaultEvent = (inventory.findHold(hold)?.pool ?? inventory.findDefaultPool(now))?.spec.id;
   return toField(
     packages.flatMap((order) => {
@@ -66,7 +66,7 @@ export function buildNamesakesField({ packages = [], hold = '' }: BuyRequest, sh
   );
 }
 
-/** The log refuses a sale or a package with more tickets than the field has room for, whatever the field says. */
+/** Returns the field, cut to its limit. Nothing is lost by that, because the log refuses a sale or a package with more tickets anyway. */
 function toField(namesakes: readonly Namesake[]): { namesakes?: Namesake[] } {
   return namesakes.length === 0 ? {} : { namesakes: namesakes.slice(0, MAX_TICKETS_PER_BUY) };
 }

@@ -348,14 +348,10 @@ it('admits a group that the gate itself has sold offline, and reports it after t
   expect(office.ledger.listReportableCommands(9).map((report) => office.execute(report))).toMatchObject([{ ok: true, inside: 4 }]);
 });
 
-it('has no groups until the update is finished', async () => {
+it.each(['', ' --count 2'])('the door refuses a group while the log is too old for it: admit --sale%s', async (option) => {
   const site = new Site(3);
-  const [gate, sale] = [new Gate(site, 1), site.sell('3 match')];
-  expect(findGateGroups({ sale }, gate.deps)).toEqual([]);
-  expect(await gate.admit(`--sale ${sale}`)).toMatchObject({ said: { code: 'number_ambiguous' } });
-  expect(checkAtDoor((await gate.build(`--sale ${sale} --count 2`)) as AdmitCommand, site.shop)).toMatchObject({
-    why: { code: 'not_yet' },
-  });
+  const command = (await new Gate(site, 1).build(`--sale ${site.sell('3 match')}${option}`)) as AdmitCommand;
+  expect(checkAtDoor(command, site.shop)).toMatchObject({ why: { code: 'not_yet' } });
 });
 
 it.each([

@@ -52,7 +52,7 @@ export function buildGroupScan(
   const id = name === undefined ? ticket!.sale! : resolveName(name, scan, engine, earlierSale);
   if (typeof id !== 'string') return id;
   const sale = engine.ledger.findSale(id);
-  if (sale === null || (count === undefined && !supports(engine.shop, 'groups'))) return null;
+  if (sale === null) return null;
   const sold = [...new Set(sale.items.map(({ pool }) => pool.spec.id))].filter((event) => event === (ticket?.event ?? event));
   if (sold.length === 0) return null;
   const paper = name === undefined ? (ticket!.replacement ?? 0) : null;
@@ -80,7 +80,6 @@ export function buildGroupScan(
 
 /** Lists the groups that the gate offers for a typed sale number or name. A sale's only ticket is already listed by its number. */
 export function listGateGroups(query: GroupQuery, scan: Gate, engine: EngineReader): GateGroup[] {
-  if (!supports(engine.shop, 'groups')) return [];
   const ids =
     'name' in query ? searchNames(query.name, scan, engine, GATE_NAMES_MAX).map(({ sale }) => sale) : listSaleIds(query.sale, engine);
   return ids

@@ -20,7 +20,7 @@ export interface CodeDigest {
 export async function digestCodes(list: string, file: FileCodes, { engine, links }: HandlerDeps): Promise<CodeDigest[] | null> {
   const toDigest = links.listKeys.findDigester(list);
   if (toDigest === null) return null;
-  const { lists, commandsVersion } = engine.shop;
+  const { lists } = engine.shop;
   const toStableDigest = (text: string) => {
     const code = normalizeCode(text);
     const cases = listCases(code);
@@ -41,7 +41,7 @@ export async function digestCodes(list: string, file: FileCodes, { engine, links
     const number = plain === undefined ? null : (lists.findNumber(list, own) ?? findFormer(plain));
     const digest = number === null ? own : lists.readDigest(number);
     // Until the update is finished, such a code stays as the list has it.
-    return { digest, alias: !supports({ commandsVersion }, 'codeAliases') ? digest : own };
+    return { digest, alias: !supports(engine.shop, 'codeAliases') ? digest : own };
   });
 }
 

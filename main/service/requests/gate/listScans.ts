@@ -41,8 +41,8 @@ export function findListTickets(readings: readonly string[], isTyped: boolean, g
 
 /** Reports whether a used code has left its list, but is on another one. A gate that is cut off can't know, and so assumes that it has. */
 function needsOtherList(ticket: ListTicket, tickets: readonly ListTicket[], { engine }: HandlerDeps): boolean {
-  const { lists, commandsVersion } = engine.shop;
-  if (!supports({ commandsVersion }, 'oldestList') || tickets.length === 1) return false;
+  const { lists } = engine.shop;
+  if (!supports(engine.shop, 'oldestList') || tickets.length === 1) return false;
   const isOnList = ({ list, event, number }: ListTicket) => lists.isListed(number) && listEventIds(lists.get(list)!).includes(event);
   if (engine.isOnline && isOnList(ticket)) return false;
   const isOnOther = tickets.some((other) => other.event === ticket.event && other.list !== ticket.list && isOnList(other));

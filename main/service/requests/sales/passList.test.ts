@@ -4,8 +4,8 @@ import type { PassListPreview, PassListRequest } from '../../../../shared/comman
 import type { Pass } from '../../../../shared/domain/sales/passList';
 import { byDepth } from '../../../../shared/testing/depth';
 import type { Outcome } from '../../../core/engine';
-import { ShopState } from '../../../core/tickets';
-import { applyOne, bootstrap, bootstrapSite, buy, event } from '../../../core/tickets/fixtures';
+import type { ShopState } from '../../../core/tickets';
+import { applyOne, bootstrapSite, buy, event } from '../../../core/tickets/fixtures';
 import { Random } from '../../../simulator/random';
 import { COMP_PRICE, createPassKiosk, createPassSite } from '../testing/passKiosk';
 import { importPassList } from './passList';
@@ -196,11 +196,6 @@ describe('a pass list is refused with its cause, and changes nothing,', () => {
     applyOne(shop, { op: 'event', action: { kind: 'close', event: 'match' } });
     return shop;
   };
-  const beforeUpdate = () => {
-    const shop = new ShopState();
-    shop.apply(1, { ...bootstrap({ ...event('match', 100), categories: [COMP_PRICE] }), version: 3 });
-    return shop;
-  };
   const withPrice = (fields: object) => () => bootstrapSite({ ...event('match', 100), categories: [{ ...COMP_PRICE, ...fields }] });
   it.each([
     ['with more guests than seats', () => createPassSite(4), {}, {}, ['passes_no_seats', 5, 'Event match', 4]],
@@ -215,7 +210,6 @@ describe('a pass list is refused with its cause, and changes nothing,', () => {
     ['with a guest twice', createPassSite, { passes: [SAM, ROSA, { guest: 'SAM', n: 1 }] }, {}, ['passes_guest_twice', 'Sam']],
     ['with a garbled host', createPassSite, { passes: [SAM, { ...ROSA, host: 'M\ufffdller' }] }, {}, ['name_not_utf8']],
     ['without a majority', createPassSite, {}, { hasMajority: false }, ['passes_need_majority']],
-    ['before the update is finished', beforeUpdate, {}, {}, ['not_yet']],
   ])('%s', async (_, createSite, fields, network, [code, ...values]) => {
     const shop = createSite();
     const { applied } = shop;

@@ -13,7 +13,6 @@ import {
   type SaleTickets,
 } from '../../../../shared/domain/sales/passList';
 import { findTwiceListed } from '../../../../shared/domain/sales/passNames';
-import { supports } from '../../../../shared/domain/site/features';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { checkOnSale, listEventNumbers, type Pool, type ShopReader, unknownEventMessage } from '../../../core/tickets';
@@ -46,7 +45,6 @@ export function planImport(request: ListFields, engine: EngineReader, isTicked: 
   const { shop } = engine;
   const { passes } = request;
   const refuse = refusalFactory(request.op);
-  if (!supports(shop, 'pickUps')) return refuse('not_allowed', messageFields('not_yet'));
   const garbled = findGarbledName(passes.flatMap(({ guest, host }) => [{ guest }, { guest: host }]));
   if (garbled !== undefined) return refuse('bad_request', messageFields('name_not_utf8', garbled));
   const twice = findTwiceListed(passes);

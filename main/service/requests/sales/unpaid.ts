@@ -11,7 +11,7 @@ import { getVenueSettings } from '../../status/status';
 import type { HandlerDeps } from '../handler';
 import { toAttempt } from '../submitter';
 
-/** Returns the `restoresHold` field of an undo or a cancellation, or nothing until the update is finished. */
+/** Returns the `restoresHold` field of an undo or a cancellation, or nothing while the log is too old for it. */
 export function buildRestoringField({ engine }: HandlerDeps): { restoresHold?: true } {
   return !supports(engine.shop, 'reversals') ? {} : { restoresHold: true };
 }
