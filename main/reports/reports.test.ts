@@ -8,7 +8,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { ShopState } from '../core/tickets';
 import { Rows } from '../core/tickets/collections/rows';
 import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../core/tickets/fixtures';
-import { handleRefunds } from '../service/requests/reports';
+import { handleRefunds } from '../service/requests/sales/dueRefunds';
 import { Reports, type ReportsDeps } from './reports';
 
 const HOUR_MS = 3_600_000;

@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/commands';
 import { fakeLookUps } from '../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { ClerkSession } from '../signIn/session';
-import { shift } from './clerks/clerk';
+import { shift } from './money/shifts';
 import type { HandlerDeps } from './handler';
 import { Requests } from './requests';
 

@@ -8,7 +8,7 @@ import { messageFields, toMessageFields } from '../../../../shared/i18n/messages
 import { formatSaleId } from '../../../core/tickets';
 import { refusedHere, tryAgain } from '../../outbox/attempt';
 import type { SaleUse } from '../../outbox/cardSales';
-import { explainCorrection } from '../clerks/clerk';
+import { explainCorrection } from '../money/shifts';
 import { addCodeDigests } from '../gate/codes';
 import { copyFields, type Handler, type HandlerDeps, type RequestOf } from '../handler';
 import { toAttempt } from '../submitter';

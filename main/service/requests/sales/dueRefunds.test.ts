@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Command } from '../../../shared/commands';
-import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { batch, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
-import { formatResponse } from '../../io/client/format';
-import { Reports, type ReportsDeps } from '../../reports/reports';
-import { handleRefunds } from './reports';
+import type { Command } from '../../../../shared/commands';
+import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
+import { batch, bootstrapSite, buy, event } from '../../../core/tickets/fixtures';
+import { formatResponse } from '../../../io/client/format';
+import { Reports, type ReportsDeps } from '../../../reports/reports';
+import { handleRefunds } from './dueRefunds';
 
 const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
 

@@ -1,12 +1,12 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Response } from '../../../shared/api/responses';
-import type { AttendanceRequest } from '../../../shared/commands/gate/attendance';
-import type { DueRefund, RefundsRequest } from '../../../shared/commands/sales/refunds';
-import type { PaymentDetails } from '../../../shared/domain/money/payment';
-import { computeRefund } from '../../../shared/domain/money/takings';
-import { SaleMatcher, type ShopReader, unknownEventMessage } from '../../core/tickets';
-import type { AttendanceTotals } from '../../reports/gate/attendanceTotals';
-import { LastResultCache } from '../../reports/lastResult';
+import type { Response } from '../../../../shared/api/responses';
+import type { AttendanceRequest } from '../../../../shared/commands/gate/attendance';
+import type { DueRefund, RefundsRequest } from '../../../../shared/commands/sales/refunds';
+import type { PaymentDetails } from '../../../../shared/domain/money/payment';
+import { computeRefund } from '../../../../shared/domain/money/takings';
+import { SaleMatcher, type ShopReader, unknownEventMessage } from '../../../core/tickets';
+import type { AttendanceTotals } from '../../../reports/gate/attendanceTotals';
+import { LastResultCache } from '../../../reports/lastResult';
 
 const LISTED_SALES_MAX = 100;
 /** The number of rows scanned before yielding to the event loop. */

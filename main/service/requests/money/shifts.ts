@@ -8,7 +8,7 @@ import { type MessageFields, messageFields, toMessageFields } from '../../../../
 import { canonicalJson } from '../../../lib/hash';
 import { hashPin } from '../../signIn/pins';
 import { copyFields, type Handler, type HandlerDeps } from '../handler';
-import { resolveChecks } from '../money/bankChecks';
+import { resolveChecks } from './bankChecks';
 import type { Earlier } from '../repeats';
 
 /** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */

@@ -3,7 +3,7 @@ import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite } from '../../../core/tickets/fixtures';
 import type { HandlerDeps } from '../handler';
 import { createTypedKiosk } from '../testing/typedKiosk';
-import { shift } from './clerk';
+import { shift } from './shifts';
 
 it('an unpaid card sale keeps this kiosk’s shift open, and no other', () => {
   const shop = bootstrapSite();
