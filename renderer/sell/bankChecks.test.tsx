@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react/pure';
 import { expect, it, onTestFinished } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { fill, isDisabled, kiosk, makeView, render, tap, textOf } from '../testing';
+import { fill, isDisabled, kiosk, render, tap, textOf } from '../testing';
 import { dispatch, startCheckout } from './checkout/store';
 import { SellScreen } from './SellScreen';
 import { MATCH, makeRefusal, makeSellingView, OFFLINE } from './testing/fixtures';

@@ -59,7 +59,7 @@ type Base = ReturnType<typeof assembleBase>;
 export function assemble(options: KioskOptions, data: KioskData, listener: KioskListener) {
   const feed: ViewFeed = new ViewFeed(() => status.view());
   const base = assembleBase(options, data, listener, feed, () => status.announce());
-  const counter = assembleCounter(base, data, listener);
+  const counter = assembleCounter(base, options, data, listener);
   const { self, engine } = base;
   const updater = new Updater({ self: self.id, engine, requests: counter.service, onChange: () => feed.scheduleUrgentUpdate() });
   const oldLedgers = new OldLedgers(base, counter.submitter);
@@ -142,8 +142,9 @@ function assembleBase(options: KioskOptions, data: KioskData, listener: DriverLi
 }
 
 /** Creates what answers a clerk or a client. */
-function assembleCounter(base: Base, { dataFolder, saved }: KioskData, { stop }: KioskListener) {
-  const { self, files, engine, log } = base;
+function assembleCounter(base: Base, options: KioskOptions, { dataFolder, saved }: KioskData, { stop }: KioskListener) {
+  const { files, engine, log } = base;
+  const window = options.window ?? null;
   const reports = createReports(base);
   const setAsideSales = new SetAsideSales({ ...base, getSubmitter: () => submitter });
   const submitter: Submitter = new Submitter(base, setAsideSales);
@@ -158,19 +159,19 @@ function assembleCounter(base: Base, { dataFolder, saved }: KioskData, { stop }:
   const actions = new Actions(outbox, cards);
   const pinReset = new PinReset({ ...base, submitter });
   const inviter = createInviter(base);
-  const reprinter = new Reprinter(base);
+  const reprinter = new Reprinter({ ...base, window });
   const session: ClerkSession = new ClerkSession({
     ...base,
-    kiosk: self.id,
     isDemo: files.site.demo ?? false,
     pinReset,
     recentClerksFile: saved.recentClerksFile,
-    getRequests: () => requests,
+    findPendingCommand: (id) => requests.findPendingCommand(id),
   });
-  const handlerDeps = { ...base, reports, submitter, outbox, cards, inviter, reprinter, stop };
+  const shutDrawerSales = new Set<string>();
+  const handlerDeps = { ...base, reports, submitter, outbox, cards, inviter, reprinter, shutDrawerSales, window, stop };
   const requests: Requests = new Requests(handlerDeps, session);
   const service = createService(requests, actions, handlerDeps);
-  return { reports, setAsideSales, submitter, outbox, cards, actions, pinReset, inviter, reprinter, session, requests, service };
+  return { reports, setAsideSales, submitter, outbox, cards, actions, pinReset, inviter, shutDrawerSales, session, requests, service };
 }
 
 function createReports({ files, history, engine, links }: Base): Reports {

@@ -1,4 +1,5 @@
 import type { KioskId } from '../../../shared/ballot';
+import type { WindowParts } from '../../service/requests/windowParts';
 import type { MetricsAddress } from '../../service/status/metricsAddress';
 
 /** What the command line or the installation says about the kiosk to run. */
@@ -20,4 +21,6 @@ export interface KioskOptions extends KioskArguments {
   /** Called once the data folder is locked and it is safe to open files in it. If the callback returns a promise, startup waits for it. */
   readonly onFolderLocked: (folder: string) => unknown;
   readonly onStopping?: () => void;
+  /** It is absent if the kiosk runs without a window. */
+  readonly window?: WindowParts;
 }

@@ -7,6 +7,7 @@ import { signCode } from '../../service/requests/gate/codes';
 import { listAddresses } from '../../service/requests/site/invite';
 import { getVenueSettings } from '../../service/status/status';
 import type { Parts } from './assemble';
+import { openDemo } from './demo';
 import type { Shutdown } from './shutdown';
 
 export type RunningKiosk = ReturnType<typeof createRunningKiosk>;
@@ -14,18 +15,17 @@ export type RunningKiosk = ReturnType<typeof createRunningKiosk>;
 /** Returns what the window and the command line may use of a kiosk. The engine, the driver and the store are not among it. */
 export function createRunningKiosk(parts: Parts, shutdown: Shutdown) {
   const { self, files, engine, driver, incidents, feed, log } = parts;
-  const { service, requests, session, pinReset, outbox, actions, cards, reprinter, reports, unprintedSales } = parts;
+  const { service, session, pinReset, outbox, actions, cards, shutDrawerSales, reports, unprintedSales } = parts;
   const { dataFolder, links, slowMotion, inviter, backups, updater, status } = parts;
   const getSite = () => ({ uid: files.site.uid, ...getVenueSettings(parts) });
   return {
     service,
-    requests,
     session,
     pinReset,
     outbox,
     actions,
     cards,
-    reprinter,
+    shutDrawerSales,
     reports,
     unprintedSales,
     dataFolder,
@@ -71,6 +71,11 @@ export function createRunningKiosk(parts: Parts, shutdown: Shutdown) {
     /** Returns the text of a ticket's QR code. */
     encodeTicket(ticket: Omit<TicketCode, 'secret'>): string {
       return signCode(ticket, self.id, files, engine);
+    },
+
+    /** Call this when the window opens. On a demo site, it signs in the demo's clerk as soon as there is a majority. */
+    onWindowOpen(): void {
+      if (files.site.demo) void openDemo(parts);
     },
 
     /** Call this when somebody uses the window. The kiosk leaves its idle mode, so that the next request is fast. */

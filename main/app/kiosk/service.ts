@@ -28,7 +28,7 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
     subscribe: feed.subscribe.bind(feed),
     sale(id: string): SaleView | null {
       const sale = engine.findSale(id);
-      return sale?.status === 'live' && requests.shutDrawerSales.has(id) ? { ...sale, isDrawerDue: true } : sale;
+      return sale?.status === 'live' && deps.shutDrawerSales.has(id) ? { ...sale, isDrawerDue: true } : sale;
     },
     willCall: (query: WillCallQuery) => searchWillCall(query, engine),
     trace: (after?: number, limit?: number) => handleTrace(deps, after, limit),
@@ -56,7 +56,7 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
     /** Records that a clerk has seen an outcome, or has taken the payment of a card sale; see `Actions.acknowledge`. */
     async acknowledge(...args: Parameters<Actions['acknowledge']>): Promise<void> {
       const taken = await actions.acknowledge(...args);
-      if (taken !== null && taken.cash > 0) requests.openDrawer();
+      if (taken !== null && taken.cash > 0) deps.window?.openDrawer();
     },
   };
 }

@@ -47,22 +47,28 @@ async function createCounter() {
   };
   const request = vi.fn(async (command: Command) => ({ kind: 'applied', own: true, result: applyOne(shop, command as never) }));
   const driver = { request, saveCommitIndex: async () => true };
-  const parts = { self: { id: 1 }, engine, driver, feed: { scheduleUrgentUpdate() {}, subscribe() {} }, log } as unknown as HandlerDeps;
+  const openDrawer = vi.fn();
+  const [feed, window] = [
+    { scheduleUrgentUpdate() {}, subscribe() {} },
+    { openDrawer, async print() {} },
+  ];
+  const shutDrawerSales = new Set<string>();
+  const parts = { self: { id: 1 }, engine, driver, feed, window, shutDrawerSales, log } as unknown as HandlerDeps;
   const questions = new Questions(tempPath('questions.json'));
   const outbox = new Outbox({ file: tempPath('actions.json'), notes: questions, resume: () => expect.unreachable(), log });
   // This waits for the last write, which must not outlast the test's folder.
   onTestFinished(() => outbox.forgetDurably([]));
   const cards = new CardSales(outbox, questions, { findSale, getFormat: () => VENUE_SETTINGS, getSignIn: () => session.signInCount });
   const actions = new Actions(outbox, cards);
-  const session = createSession(shop, { pins: { check: async () => ({ isRight: true, waitMs: 0 }) }, getRequests: () => requests });
+  const session = createSession(shop, {
+    pins: { check: async () => ({ isRight: true, waitMs: 0 }) },
+    findPendingCommand: (id) => requests.findPendingCommand(id),
+  });
   const reprinter = new Reprinter(parts);
-  reprinter.enqueue = async () => {};
   const deps = { ...parts, submitter: new Submitter(parts), outbox, cards, reprinter };
   const requests: Requests = new Requests(deps, session);
-  const openDrawer = vi.fn();
-  requests.openDrawer = openDrawer;
   const service = createService(requests, actions, deps);
-  const kiosk = { service, session, requests, actions, cards };
+  const kiosk = { service, session, shutDrawerSales, actions, cards };
   const routes = createRunningRoutes({ kiosk, queue: { add: () => [] }, openDrawer, log } as unknown as RouteDeps);
   const call = createRouter(routes, () => session.view(), log);
 

@@ -15,6 +15,7 @@ import { getPrintFolder, PrintQueueStore, type SavedQueue } from '../../io/print
 import type { Installation } from '../../io/site/installation';
 import type { Result } from '../../io/site/load';
 import { createWorkbookWriter } from '../../reports/exports/workbook/thread';
+import type { WindowParts } from '../../service/requests/windowParts';
 import { VIEW_INTERVAL_MS } from '../../service/status/viewFeed';
 import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog, type Ending } from '../kiosk/failStop';
@@ -123,10 +124,17 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
   let savedData!: SavedData;
   let routes!: StartupRoutes;
   let unsubscribe = () => {};
+  // The printers and the guide need a running kiosk, so a request that comes before them waits.
+  const { promise: windowParts, resolve: provideWindowParts } = Promise.withResolvers<WindowParts>();
   const startResult = await startKiosk({
     ...options.args,
     healCount: options.healCount,
     log,
+    window: {
+      print: async (order) => (await windowParts).print(order),
+      openDrawer: async () => (await windowParts).openDrawer(),
+      onSaleWithoutMajority: async () => (await windowParts).onSaleWithoutMajority(),
+    },
     async onFolderLocked(folder) {
       void main.onFolderLocked(folder);
       savedData = await loadSavedData(folder, options.installation);
@@ -152,7 +160,7 @@ async function start(options: StartOptions): ReturnType<KioskThread['start']> {
     return startResult;
   }
   runningKiosk = startResult.kiosk;
-  setupServices(runningKiosk, options, savedData, routes);
+  provideWindowParts(setupServices(runningKiosk, options, savedData, routes));
   return { ok: true, value: runningKiosk.readyInfo };
 }
 
@@ -178,7 +186,7 @@ function setupServices(
   { args, installation, mode, systemLanguage }: StartOptions,
   { settings, savedQueue }: SavedData,
   routes: StartupRoutes,
-): void {
+): WindowParts {
   void kiosk.stopped.then(main.onStopped);
   const language = () => settings.get().language ?? systemLanguage;
   void main.onMenuTexts(CATALOGUES[language()].menu);
@@ -201,11 +209,6 @@ function setupServices(
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.choice.printer);
-  kiosk.requests.openDrawer = openDrawer;
-  kiosk.reprinter.enqueue = (order) => {
-    const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
-    return queue.add({ ...order, clerk, ...queue.choice });
-  };
   queue.subscribe((view) => kiosk.status.setPrinter(toPrinterSummary(view)));
   publishQueue(queue);
   const unsubscribe = queue.subscribe(({ choice }) => {
@@ -214,13 +217,14 @@ function setupServices(
     void main.warmUpBitmapRenderer();
   });
 
+  const guide = mode === 'demo' ? startGuide(kiosk, path.dirname(args.sitePath)) : null;
   const otherRoutes = createRunningRoutes({
     kiosk,
     exportFolder: path.join(kiosk.dataFolder, 'exports'),
     writeWorkbook: createWorkbookWriter(path.join(__dirname, 'workbook.js')),
     queue,
     openSales: new OpenSales(kiosk, queue, () => void publisher.publish('openSales')),
-    guide: mode === 'demo' ? startGuide(kiosk, path.dirname(args.sitePath)) : null,
+    guide,
     desktop: {
       openPath: main.openPath,
       listTextSizes: main.listTextSizes,
@@ -237,15 +241,19 @@ function setupServices(
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
   kiosk.outbox.on('change', () => void publisher.publish('actions')).restore();
   kiosk.service.subscribe(() => kiosk.cards.onLogChange());
-  kiosk.session.open();
+  kiosk.onWindowOpen();
   void watchPackage(kiosk, queue, () => main.restart(), log);
+  return {
+    print: (order) => queue.add({ ...order, clerk: kiosk.service.view().session.clerk?.id ?? OPERATOR, ...queue.choice }),
+    openDrawer,
+    onSaleWithoutMajority: () => void guide?.onSaleAttempt(kiosk.service.view()),
+  };
 }
 
-function startGuide({ service, requests, links }: RunningKiosk, folder: string): Guide {
+function startGuide({ service, links }: RunningKiosk, folder: string): Guide {
   const onChange = () => void publisher.publish('guide');
   const guide = new Guide({ folder, listEvents: (after) => links.trace.listEvents(after), onChange, log });
   service.subscribe((view) => void guide.onView(view));
-  requests.onNoMajority = () => void guide.onSaleAttempt(service.view());
   return guide;
 }
 

@@ -8,7 +8,7 @@ import type { ShopState } from '../../core/tickets';
 import { Rows } from '../../core/tickets/collections/rows';
 import { applyOne, batch, bootstrapSite, buy, event, type PartialCommand } from '../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../core/tickets/testing/office';
-import { handleAttendance } from '../../service/requests/sales/dueRefunds';
+import { handleAttendance } from '../../service/requests/gate/attendance';
 import { AttendanceTotals } from './attendanceTotals';
 
 const STARTS = Date.parse('2026-12-04T19:00:00Z');

@@ -3,7 +3,6 @@ import { isFinal, type ProgressListener, type Response } from '../../../shared/a
 import type { Actor } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
 import { OPERATOR } from '../../../shared/domain/clerks/clerks';
-import { nameListsLacking } from '../../../shared/domain/gate/listEvents';
 import { type KnownRequest, NO_MAJORITY_MS } from '../../core/engine';
 import { createClientRefusal } from '../../io/client/connection';
 import { type Attempt, refusedHere } from '../outbox/attempt';
@@ -11,13 +10,9 @@ import type { CardRole } from '../outbox/cardSales';
 import type { Submission } from '../outbox/outbox';
 import { type ClerkSession, setsPinOf } from '../signIn/session';
 import { MetricsCollector } from '../status/metricsCollector';
-import { getVenueSettings, listGuestLists } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
-import { addEventDetails } from './events/eventDetails';
 import { refuseGarbledName } from './garbledNames';
-import { addListsAsOf, addMissingGates } from './gate/doubts';
-import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
-import { DRAWER_DEADLINE_MS, needsCashDrawer } from './money/cashDrawer';
+import { type CommandHandler, type HandlerDeps, type HandlerTraits, isTyped, type LocalHandler, type SendOptions } from './handler';
 import { addCause } from './noMajority';
 import { RepeatedContent } from './repeatedContent';
 import { findEarlier } from './repeats';
@@ -26,6 +21,11 @@ import { toAttempt } from './submitter';
 import { HANDLERS } from './table';
 
 type Built = Command | Response;
+
+/** If an action takes longer than this, the clerk may no longer be standing at the kiosk. */
+const CLERK_WAITS_MS = 15_000;
+
+const COMMAND_HANDLERS: Partial<Record<Command['op'] | MutatingRequest['op'], CommandHandler>> = HANDLERS;
 
 const DEFAULTS: Required<Pick<CommandHandler, 'check' | 'send' | 'explain'>> = {
   check: () => null,
@@ -36,12 +36,6 @@ const DEFAULTS: Required<Pick<CommandHandler, 'check' | 'send' | 'explain'>> = {
 /** Takes every request through the same steps: authorize, check, build, save, send, explain. `HANDLERS` has each one's own part. */
 export class Requests {
   readonly metrics = new MetricsCollector(Date.now());
-  /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
-  openDrawer = () => {};
-  /** The ids of the cash sales whose drawer has stayed shut. A seller can open it once for each. */
-  readonly shutDrawerSales = new Set<string>();
-  /** Tells the demo's guide that a sale was refused for lack of a majority. */
-  onNoMajority = () => {};
   private readonly repeatedContent: RepeatedContent;
 
   constructor(
@@ -49,36 +43,25 @@ export class Requests {
     private readonly session: ClerkSession,
   ) {
     this.repeatedContent = new RepeatedContent(deps);
-    // Nobody knows whether the drawer has opened for an action from before the restart.
+    // An action without a sign-in is from before the restart.
     deps.outbox.on('finish', (action) => {
-      if (action.signIn === undefined && !deps.cards.hasQuestion(action)) this.openOrOfferDrawer(action.command!, action.response!, false);
+      if (action.signIn !== undefined || deps.cards.hasQuestion(action)) return;
+      COMMAND_HANDLERS[action.command!.op]?.onOutcome?.(action.command!, action.response!, deps, false);
     });
   }
 
   /** See `KioskService.handle`. */
-  async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
-    if (actor.kind === 'clerk' && !actor.isConsole) return this.respond(request, actor, onProgress);
-    const resolved = resolveTyped(request, this.deps);
-    return addEventDetails(await this.respond(resolved, actor, onProgress), resolved, this.deps.engine);
-  }
-
-  private async respond(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
+  async handle(input: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const { deps } = this;
+    const request = isTyped(actor) ? resolveTyped(input, deps) : input;
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     // Only a clerk's command is saved. The operator's gets one attempt, and repeating it is the operator's job.
     const isSaved = clerk !== undefined && isMutating(request);
     const prepared = await (isSaved ? this.runInOutbox(request, actor, clerk) : this.prepare(request, actor, 'none'));
-    const response = 'ok' in prepared ? prepared : (await prepared.send(onProgress)).response;
-    // The window asks about the lists in a dialog.
-    if (response.ok && request.op === 'event' && request.action.kind === 'create' && (actor.kind === 'operator' || actor.isConsole)) {
-      const notOnLists = nameListsLacking(listGuestLists(deps), request.action.event.id);
-      if (notOnLists.length > 0) return { ...response, notOnLists } as Response;
-    }
-    // The window finds the missing gates in its view, so its scans need not wait for another one to be built.
-    if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, deps) : response;
-    if (response.reason !== 'no_majority') return addListsAsOf(response, deps);
-    if (request.op === 'buy') this.onNoMajority();
-    return addCause(response, deps.feed.sharedView, deps.links.unplugged);
+    const plain = 'ok' in prepared ? prepared : (await prepared.send(onProgress)).response;
+    const response = plain.ok || plain.reason !== 'no_majority' ? plain : addCause(plain, deps.feed.sharedView, deps.links.unplugged);
+    const { amend }: HandlerTraits = HANDLERS[request.op];
+    return amend?.(response, request, deps, actor) ?? response;
   }
 
   /** Authorizes a request, and builds and checks its command. A request that needs none, or is refused here, gets its response instead. */
@@ -110,8 +93,8 @@ export class Requests {
       return refusal ?? handler.build(request, base, deps, findEarlier(request.op, known));
     };
     const wasDecided = request.id !== undefined && deps.engine.lookUp(request.id).state === 'decided';
-    const isTyped = caller !== undefined || (actor.kind === 'clerk' && actor.isConsole === true);
-    const command = await (isTyped && request.id !== undefined ? this.buildTyped(request.id, wasDecided, build) : build());
+    const isFromTerminal = caller !== undefined || (actor.kind === 'clerk' && actor.isConsole === true);
+    const command = await (isFromTerminal && request.id !== undefined ? this.buildTyped(request.id, wasDecided, build) : build());
     if ('ok' in command) return measure(command);
     const explain = (response: Response) => (response.ok ? response : handler.explain(response, command, deps));
     const tooLittle = deps.cards.enter(command, role);
@@ -127,7 +110,7 @@ export class Requests {
       const again = !wasDecided && !attempt.response.ok && attempt.response.reason === 'id_reused' ? await build() : null;
       const last = again === null || 'ok' in again ? attempt : await handler.send(again, deps, options);
       // The window makes up a new id for each action, so only a typed request can meet another one on its way.
-      const mayBeRepeat = wasDecided || (request.id !== undefined && (isTyped || actor.kind === 'operator'));
+      const mayBeRepeat = wasDecided || (request.id !== undefined && isTyped(actor));
       const { kind, response } = mayBeRepeat ? await this.repeatedContent.check(request, command, last) : last;
       return { kind, response: measure(explain(response)) };
     };
@@ -145,7 +128,7 @@ export class Requests {
     return isConfirmed && pending === null ? built : { ...built, mayBeRepeat: true };
   }
 
-  /** Lets the outbox save a clerk's command and send it until the response is final. Then opens the drawer, if cash changes hands. */
+  /** Lets the outbox save a clerk's command and send it until the response is final. */
   private async runInOutbox(request: MutatingRequest, actor: Actor, clerk: string): Promise<Response> {
     const { engine, submitter, outbox, cards, feed } = this.deps;
     const { op, id = submitter.newRequestId() } = request;
@@ -153,37 +136,26 @@ export class Requests {
     const isRepeat = (offline ?? findMadeSale(decision) ?? decision?.stored ?? null) !== null;
     // The console has no terminal, and a repeated request has had its question.
     const role = cards.findRole(request, isRepeat || (actor.kind === 'clerk' && actor.isConsole) ? 'none' : 'may-ask');
-    // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
-    let drawerDeadline = 0;
+    // Only the first call with this id reports the outcome to the handler. The outbox skips the callback for an id that it already has.
+    let deadline = 0;
     const response = await outbox.run(id, request, { clerk, signIn: this.session.signInCount }, () => {
-      if (!isRepeat) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
+      if (!isRepeat) deadline = performance.now() + CLERK_WAITS_MS;
       return this.prepare({ ...request, id }, actor, role);
     });
-    // The drawer of a card sale opens when its question ends.
-    if (role !== 'answer' && cards.find(id) === undefined && drawerDeadline > 0)
-      this.openOrOfferDrawer(request, response, performance.now() < drawerDeadline && this.session.clerk?.id === clerk);
+    const { onOutcome, delaysView }: Partial<CommandHandler> = HANDLERS[op];
+    if (role !== 'answer' && cards.find(id) === undefined && deadline > 0)
+      onOutcome?.(request, response, this.deps, performance.now() < deadline && this.session.clerk?.id === clerk);
     // The clerk is signed out, and so can't acknowledge this outcome. The sign-in screen shows it.
     if (response.ok && setsPinOf(request, clerk) && this.session.view().endedByNewPin === clerk)
       outbox.forget(outbox.list().filter((action) => action.id === id));
     if (clerk === OPERATOR) this.session.onResponse(response);
-    // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
-    feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
+    feed.scheduleUrgentUpdate(response.ok && delaysView ? FOLLOW_UP_VIEW_MS : 0);
     return response;
-  }
-
-  private openOrOfferDrawer(request: Request | Command, response: Response, isClerkThere: boolean): void {
-    const isOwnSale = (sale: string) => this.deps.engine.findSale(sale)?.kiosk === this.deps.self.id;
-    // A shift that was opened offline has the number 0.
-    const isOwnShift = (shift: number) => shift === 0 || this.deps.engine.shop.shifts.view(shift)?.kiosk === this.deps.self.id;
-    if (!needsCashDrawer(request, response, getVenueSettings(this.deps).currency, isOwnSale, isOwnShift)) return;
-    if (isClerkThere) this.openDrawer();
-    else if (response.ok && response.op === 'buy') this.shutDrawerSales.add(response.sale);
   }
 
   /** Makes another attempt with a command that the outbox has saved. */
   async resume(command: Command, options: SendOptions): Promise<Attempt> {
-    const handlers: Partial<Record<Command['op'], CommandHandler>> = HANDLERS;
-    const { resume, send, explain } = { ...DEFAULTS, ...handlers[command.op] };
+    const { resume, send, explain } = { ...DEFAULTS, ...COMMAND_HANDLERS[command.op] };
     const refusal = resume ? null : await this.deps.submitter.check(command);
     const { kind, response } = refusal ? refusedHere(refusal) : await (resume ?? send)(command, this.deps, options);
     return { kind, response: response.ok ? response : explain(response, command, this.deps) };

@@ -2,21 +2,25 @@ import { respondToHelp } from '../../../shared/api/commandLine';
 import type { Operation } from '../../../shared/api/requests';
 import { hashResetCode } from '../../io/site/backupCode';
 import { getVenueSettings, listGuestLists } from '../status/status';
-import { clerk, handleShifts, recount, shift } from './money/shifts';
+import { clerk } from './clerks/clerk';
 import { event } from './events/events';
 import { buildHold } from './events/hold';
 import { ticketPackage } from './events/packages';
 import { admit, verify } from './gate/admit';
-import { handleClock } from './gate/doubts';
+import { attendance } from './gate/attendance';
+import { addGateDoubts, handleClock } from './gate/doubts';
 import { buildList, previewImport, sendList } from './gate/lists';
 import { handleImport } from './handIn/import';
 import { copyFields, type Handler } from './handler';
 import { handleDeposit } from './money/deposit';
-import { handleAttendance, handleRefunds } from './sales/dueRefunds';
+import { payment } from './money/payment';
+import { handleShifts, recount, shift } from './money/shifts';
 import { buy } from './sales/buy';
+import { handleRefunds } from './sales/dueRefunds';
 import { importPassList } from './sales/passList';
 import { previewPassList } from './sales/passPlan';
-import { cancel, payment, print, replace, reprint, voidSale } from './sales/soldTickets';
+import { voidSale } from './sales/refund';
+import { cancel, print, replace, reprint } from './sales/soldTickets';
 import { pickUp, willCall } from './sales/willCall';
 import { handleBackups, handleCable, handleExit, handleStop } from './site/control';
 import { handleInvite } from './site/invite';
@@ -61,14 +65,11 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   deposit: { answer: (request, deps) => handleDeposit(request, deps.reports, deps.engine, getVenueSettings(deps).timeZone), isLong: true },
 
   // This is long too, but takes its turn by itself, after a majority has confirmed it.
-  show: { answer: (request, deps, _, caller) => handleShow(request, deps, caller) },
+  show: { answer: (request, deps, _, caller) => handleShow(request, deps, caller), amend: addGateDoubts },
   status: { answer: handleStatus },
   trace: { answer: ({ after }, deps) => handleTrace(deps, after), isLong: true },
   refunds: { answer: (request, { engine }) => handleRefunds(request, engine.shop), isLong: true },
-  attendance: {
-    answer: (request, deps) => handleAttendance(request, deps.engine.shop, deps.reports.attendance, getVenueSettings(deps).timeZone),
-    isLong: true,
-  },
+  attendance,
   help: { answer: ({ command }) => respondToHelp(command) },
 
   invite: { answer: handleInvite },

@@ -269,7 +269,7 @@ async function authorize(request: Request, approval: Approval | null, row: Case,
     engine: { shop, siteTime: Date.parse('2025-01-01T00:00:00Z'), isTimeInDoubt: row.isTimeInDoubt ?? false, findOpenShift },
     driver: { confirm: async () => !(row.isOffline ?? column.isOffline) },
     pins: { check: async (_, pin) => ({ isRight: pin === RIGHT_PIN, waitMs: 0 }) },
-    getRequests: () => ({ handle: () => expect.unreachable(), findPendingCommand: (id) => (PENDING[id] as Command | undefined) ?? null }),
+    findPendingCommand: (id) => (PENDING[id] as Command | undefined) ?? null,
   });
   await session.signIn('ann', RIGHT_PIN);
   if (leave !== undefined) session[leave]();

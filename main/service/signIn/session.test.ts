@@ -7,6 +7,7 @@ import type { Approval } from '../../../shared/api/session';
 import type { Command } from '../../../shared/commands';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../../shared/constants';
 import { type AppError, messageFields } from '../../../shared/i18n/messages';
+import { type DemoDeps, openDemo, seedDemo } from '../../app/kiosk/demo';
 import type { RouteDeps } from '../../app/routes/deps';
 import { createRouter } from '../../app/routes/router';
 import { createRunningRoutes } from '../../app/routes/routes';
@@ -44,23 +45,23 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
     if (command === null) return { ok: true, op: 'help', text: '' };
     return resultToResponse(command.op, requestId, applyOne(shop, command));
   };
+  const driver = {
+    confirm: async () => {
+      fake.catchUp?.();
+      return !fake.offline;
+    },
+  };
   const session = createSession(shop, {
     isDemo: demo,
-    getRequests: () => ({
-      handle: (request) => execute({ request }),
-      findPendingCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null,
-    }),
-    driver: {
-      confirm: async () => {
-        fake.catchUp?.();
-        return !fake.offline;
-      },
-    },
+    findPendingCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null,
+    driver,
     pins: createPinGuard(
       () => fake.now,
       async (clerk) => void fake.wrongPins.push(clerk),
     ),
   });
+  const engine = { shop, findOpenShift: () => shop.shifts.findOpen(1) };
+  const demoDeps: DemoDeps = { self: { id: 1 }, engine, driver, session, requests: { handle: (request) => execute({ request }) } };
   const run = async (request: Request, approval: Approval | null = null) => {
     const authorization = await session.authorize(request, approval);
     if ('ok' in authorization) return authorization;
@@ -76,7 +77,7 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
     const response = await run(request);
     return response.ok && response.op === 'buy' ? response.sale : '';
   };
-  return { shop, fake, session, run, apply, sell };
+  return { shop, fake, session, run, apply, sell, demoDeps };
 }
 
 type LoggedCommand = Exclude<Command, { op: 'change' }>;
@@ -529,35 +530,38 @@ describe("a manager's unlocked screen", () => {
 
 describe('a demo', () => {
   it('begins with a clerk and an open shift as soon as the site has a majority, and finds them again later', async () => {
-    const { shop, fake, session, run } = createKiosk({ demo: true });
+    const { shop, fake, session, run, demoDeps } = createKiosk({ demo: true });
     fake.offline = true;
-    expect(await session.trySignInDemoClerk()).toBe(false);
+    expect(await seedDemo(demoDeps)).toBe('try_again');
     fake.offline = false;
-    expect(await session.trySignInDemoClerk()).toBe(true);
+    await openDemo(demoDeps);
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'demo' }, shift: { shift: 1 }, demo: true });
     expect(session.findShift()).toMatchObject({ float: 10_000 });
     expect(await run(buyRequest)).toMatchObject({ ok: true });
     expect(await run({ op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true });
     session.signOut();
     const { applied } = shop;
-    expect(await session.trySignInDemoClerk()).toBe(true);
+    await openDemo(demoDeps);
     expect(shop.applied).toBe(applied);
     expect(session.view().state).toBe('signed_in');
     session.lock();
     expect(await session.signIn('demo', DEMO_CLERK.pin)).toEqual({ ok: true });
   });
 
-  it.each([true, false])('signs its clerk in when the window opens, which a real site never does (a demo: %s)', async (demo) => {
-    const { session } = createKiosk({ demo });
-    session.open();
+  it.each([true, false])('signs its clerk in without a PIN, which a real site never does (a demo: %s)', async (demo) => {
+    const { session, demoDeps } = createKiosk({ demo });
+    const isRefused = openDemo(demoDeps).then(
+      () => false,
+      () => true,
+    );
     expect('isSigningIn' in session.view()).toBe(demo);
-    await expect.poll(() => 'isSigningIn' in session.view()).toBe(false);
+    expect([await isRefused, 'isSigningIn' in session.view()]).toEqual([!demo, false]);
     expect(session.view().state).toBe(demo ? 'signed_in' : 'set_up');
   });
 
   it("waives a manager's PIN only while a manager is at the screen", async () => {
-    const { session, run } = createKiosk({ demo: true });
-    await session.trySignInDemoClerk();
+    const { session, run, demoDeps } = createKiosk({ demo: true });
+    await openDemo(demoDeps);
     await session.requireManager(null);
     await run(addClerk('ann', ANN.pin));
     session.lock();
@@ -567,36 +571,29 @@ describe('a demo', () => {
   });
 
   it('asks for nothing that is in a part of the log that it has not applied yet', async () => {
-    const { fake, session, apply } = createKiosk({ demo: true });
+    const { fake, apply, demoDeps } = createKiosk({ demo: true });
     const pin = await hashPin(DEMO_CLERK.pin);
     fake.catchUp = () => {
       apply({ op: 'clerk', action: { kind: 'add', target: 'demo', name: 'Demo', permissions: ['sell', 'clerks'], pin } });
       apply({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'demo' });
     };
-    expect(await session.trySignInDemoClerk()).toBe(true);
+    expect(await seedDemo(demoDeps)).toBe('ready');
     expect(fake.executed).toEqual([]);
   });
 
   it('repeats a request without an outcome under the same id, and gives up when the log refuses it', async () => {
-    const { shop, session } = createKiosk({ demo: true });
-    await session.trySignInDemoClerk();
+    const { shop, demoDeps } = createKiosk({ demo: true });
+    await openDemo(demoDeps);
     const ids: unknown[] = [];
     let reason: 'timeout' | 'not_allowed' = 'timeout';
     const handle = async (request: Request) => {
       ids.push('id' in request && request.id);
       return refusalFactory(request.op, 'id')(reason, messageFields('stopped'));
     };
-    const driver = { confirm: async () => true };
-    const other = createSession(shop, {
-      kiosk: 2,
-      isDemo: true,
-      driver,
-      getRequests: () => ({ handle, findPendingCommand: () => null }),
-    });
-    vi.spyOn(other, 'findShift').mockReturnValue(null);
-    expect(await other.trySignInDemoClerk()).toBe(false);
+    const other = { ...demoDeps, self: { id: 2 }, engine: { shop, findOpenShift: () => null }, requests: { handle } };
+    expect(await seedDemo(other)).toBe('try_again');
     reason = 'not_allowed';
-    expect(await other.trySignInDemoClerk()).toBe(true);
+    expect(await seedDemo(other)).toBe('refused');
     expect(ids).toEqual([expect.any(String), ids[0]]);
   });
 });

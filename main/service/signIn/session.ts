@@ -1,33 +1,28 @@
-import { setTimeout } from 'node:timers/promises';
 import { activeClerk, hasAccess, hasManagerPermission } from '../../../shared/api/access';
 import { isMutating, type Operation, type Request } from '../../../shared/api/requests';
-import { isFinal, type Refusal, type Response, refusalFactory } from '../../../shared/api/responses';
-import type { KioskService } from '../../../shared/api/service';
+import type { Refusal, Response } from '../../../shared/api/responses';
 import type { Approval, SessionView, SignInResult } from '../../../shared/api/session';
-import type { KioskId } from '../../../shared/ballot';
 import { type Command, findDefinition } from '../../../shared/commands';
-import type { ClerkContext, RequiredPermission } from '../../../shared/commands/definition';
-import { DEMO_CLERK, DEMO_REQUEST_PREFIX, PERMISSIONS, type Permission } from '../../../shared/constants';
+import type { RequiredPermission } from '../../../shared/commands/definition';
+import { PERMISSIONS, type Permission } from '../../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../../shared/domain/clerks/clerks';
-import { hasTakenPlace } from '../../../shared/domain/events/eventTimes';
 import { type ShiftView, toShiftHeader } from '../../../shared/domain/money/shifts';
-import { hasCash } from '../../../shared/domain/money/takings';
 import { AppError, appError, type MessageFields, messageFields } from '../../../shared/i18n/messages';
+import { invariant } from '../../../shared/invariant';
 import type { EngineReader } from '../../core/engine';
 import type { Driver } from '../../io/driver/driver';
 import type { ViewFeed } from '../status/viewFeed';
+import { DrawerPermissions } from './drawerPermissions';
 import type { PinGuard } from './pinGuard';
 import type { PinReset } from './pinReset';
 import type { RecentClerksFile } from './recentClerks';
+import { hasPastTicket, isRefundInDoubt } from './refundPermissions';
+import { refusal } from './refusal';
 
-const DEMO_RETRY_MS = 250;
 /** As many as the sign-in screen shows at once. The rest are easier to find by name. */
 const RECENT_CLERKS_MAX = 8;
-/** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
-const OVERDRAFT_ATTEMPTS_MAX = 2;
 
 export interface ClerkSessionDeps {
-  readonly kiosk: KioskId;
   readonly isDemo: boolean;
   readonly engine: Pick<EngineReader, 'shop' | 'findOpenShift' | 'siteTime' | 'isTimeInDoubt'>;
   readonly driver: Pick<Driver, 'confirm'>;
@@ -35,10 +30,8 @@ export interface ClerkSessionDeps {
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
   readonly recentClerksFile: RecentClerksFile;
   readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
-  readonly getRequests: () => Pick<KioskService, 'handle'> & {
-    /** Returns this kiosk's pending command with the given request id, or null if there is none. */
-    findPendingCommand(id: string): Command | null;
-  };
+  /** Returns this kiosk's pending command with the given request id, or null if there is none. */
+  readonly findPendingCommand: (id: string) => Command | null;
 }
 
 /** The operator may do everything. On a new site without clerks, everybody is the operator. */
@@ -69,15 +62,15 @@ export class ClerkSession {
   signInCount = 0;
   private signInState: SignInState | null = null;
   private endedByNewPin: string | undefined;
-  private isSigningInDemoClerk = false;
+  private isSigningIn = false;
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
-  /** For each shift, how often clerks have tried to pay out more than the drawer holds. */
-  private readonly overdraftAttempts = new Map<number, number>();
+  private readonly drawer: DrawerPermissions;
   private recentClerks: readonly string[];
 
   constructor(private readonly deps: ClerkSessionDeps) {
+    this.drawer = new DrawerPermissions(deps.engine);
     this.recentClerks = deps.recentClerksFile.saved ?? [];
   }
 
@@ -89,7 +82,7 @@ export class ClerkSession {
       recentClerks: this.recentClerks,
       hasResetCode: this.deps.engine.shop.resetCodeHash !== null,
       demo: this.deps.isDemo,
-      ...(this.isSigningInDemoClerk && { isSigningIn: true as const }),
+      ...(this.isSigningIn && { isSigningIn: true as const }),
     };
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: this.findShiftHeader(), ...site };
     const clerk =
@@ -148,7 +141,7 @@ export class ClerkSession {
   async authorize(input: Request, approval: Approval | null, isCardAnswer = false): Promise<Verdict> {
     const verdict = await this.judge(input, approval, isCardAnswer);
     // An attempt that is not authorized must leave no trace, or the kind of PIN that is asked for next would reveal the expected cash.
-    if (!('ok' in verdict)) this.countOverdraft(verdict.request);
+    if (!('ok' in verdict)) this.drawer.countOverdraft(verdict.request, this.clerk);
     return verdict;
   }
 
@@ -161,9 +154,9 @@ export class ClerkSession {
 
     const request = withClerk(input, clerk.id);
     if (isCardAnswer && clerk.permissions.includes('sell')) return { request };
-    if (this.isRefundInDoubt(request, clerk) && !(await this.deps.driver.confirm()))
+    if (isRefundInDoubt(request, clerk, this.deps.engine) && !(await this.deps.driver.confirm()))
       return refusal(request, 'no_majority', messageFields('only_selling', 'undone'));
-    const permission = this.findProbingPermission(request, clerk) ?? this.findRequiredPermission(request, clerk.id);
+    const permission = this.drawer.findProbingPermission(request, clerk) ?? this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', messageFields(request.op === 'cancel' ? 'not_open' : 'operator_only'));
     if (setsPinOf(request, clerk.id)) return this.requireOwnPin(request, clerk, permission, approval);
@@ -173,9 +166,9 @@ export class ClerkSession {
         ? askForPin(request, permission, messageFields('needs_pin'))
         : this.checkApproval(request, permission, approval);
     // The doubt remains if the other kiosks were heard, and their clocks differ.
-    if (permission === 'void' && this.isRefundInDoubt(request, clerk))
+    if (permission === 'void' && isRefundInDoubt(request, clerk, this.deps.engine))
       return this.requireApproval(request, 'clerks', approval, messageFields('refund_in_doubt'));
-    if (clerk.permissions.includes(permission)) return this.checkDrawer(request) ?? { request };
+    if (clerk.permissions.includes(permission)) return this.drawer.checkOpen(request) ?? { request };
     return this.requireApproval(request, permission, approval, describeMissingPermission(request, permission));
   }
 
@@ -184,11 +177,6 @@ export class ClerkSession {
     if (isCardAnswer || (await this.isAllowedWithoutClerks(request))) return { request: withClerk(request, OPERATOR) };
     // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
     return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
-  }
-
-  /** A slow clock could hide that a game is over, and the refund would be sent as soon as the other kiosks are heard. */
-  private isRefundInDoubt(request: Request, { permissions }: ClerkView): boolean {
-    return request.op === 'void' && request.undo !== true && !permissions.includes('clerks') && this.deps.engine.isTimeInDoubt;
   }
 
   /** The rule for a clerk's own new PIN. It always needs their old one as `approval`, and nobody else's will do. */
@@ -210,11 +198,11 @@ export class ClerkSession {
   private async requireApproval(request: Request, permission: Permission, approval: Approval | null, why: MessageFields): Promise<Verdict> {
     // Check that a shift is open before asking for a manager's PIN. Check again afterwards, because the shift may have been
     // closed in the meantime.
-    const earlyRefusal = request.op === 'void' ? this.checkDrawer(request) : null;
+    const earlyRefusal = request.op === 'void' ? this.drawer.checkOpen(request) : null;
     if (earlyRefusal !== null) return earlyRefusal;
     if (approval === null) return askForPin(request, permission, why);
     const verdict = await this.checkApproval(request, permission, approval);
-    return 'ok' in verdict ? verdict : (this.checkDrawer(request) ?? verdict);
+    return 'ok' in verdict ? verdict : (this.drawer.checkOpen(request) ?? verdict);
   }
 
   /**
@@ -238,7 +226,7 @@ export class ClerkSession {
    * clerks, because this kiosk's log may be behind.
    */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
-    const cancelsPending = request.op === 'cancel' && this.deps.getRequests().findPendingCommand(request.target) !== null;
+    const cancelsPending = request.op === 'cancel' && this.deps.findPendingCommand(request.target) !== null;
     if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || cancelsPending || (await this.confirmNoClerks())) return true;
     // This can't bypass the PIN of a manager created in the setup assistant, because that manager is in slot 1.
     return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
@@ -249,53 +237,16 @@ export class ClerkSession {
     return this.deps.engine.shop.applied > 0;
   }
 
-  /**
-   * Returns what a pay-out needs once the attempts to take out more than the drawer holds have reached their limit, or null. Each refusal
-   * reveals something about the expected cash, so without a limit a clerk could defeat the blind count by trying ever smaller amounts.
-   */
-  private findProbingPermission(request: Request, { permissions }: ClerkView): Permission | null {
-    const payOut = this.findBlindPayOut(request);
-    if (payOut === null || payOut.attempts < OVERDRAFT_ATTEMPTS_MAX) return null;
-    // A request has room for one PIN, so a clerk who lacks both permissions needs a manager's.
-    return permissions.includes('void') ? 'reports' : 'clerks';
-  }
-
-  private countOverdraft(request: Request): void {
-    const payOut = this.findBlindPayOut(request);
-    if (payOut?.isOverdraft) this.overdraftAttempts.set(payOut.shift, payOut.attempts + 1);
-  }
-
-  /** Returns null unless the request is a pay-out or a safe drop from this kiosk's drawer, by a clerk who can't see the expected cash. */
-  private findBlindPayOut(request: Request) {
-    if (request.op !== 'shift' || this.clerk?.permissions.includes('reports')) return null;
-    if (request.action.kind !== 'out' && request.action.kind !== 'drop') return null;
-    const [{ shift, cents }, drawer] = [request.action, this.findShift()];
-    if (drawer === null || (shift ?? drawer.shift) !== drawer.shift) return null;
-    return { shift: drawer.shift, attempts: this.overdraftAttempts.get(drawer.shift) ?? 0, isOverdraft: cents > drawer.expected };
-  }
-
   private findRequiredPermission(request: Request, id: string): RequiredPermission {
     const { permission } = findDefinition(request.op);
     if (typeof permission !== 'function') return permission;
     return permission(request as never, {
       id,
       shift: this.findShift(),
-      findPendingCommand: (target) => this.deps.getRequests().findPendingCommand(target),
-      hasPastTicket: this.hasPastTicket,
+      findPendingCommand: this.deps.findPendingCommand,
+      hasPastTicket: (sale, tickets) => hasPastTicket(sale, tickets, this.deps.engine),
     });
   }
-
-  private readonly hasPastTicket: ClerkContext['hasPastTicket'] = (id, chosen) => {
-    const { shop, siteTime } = this.deps.engine;
-    const isChosen = (event: string, number: number) =>
-      chosen?.some((one) => one.number === number && (one.event ?? event) === event) ?? true;
-    const items = shop
-      .sale(id)
-      ?.items.filter((item) => item.tickets.some((n, at) => item.states[at] !== 'void' && isChosen(item.event, n)));
-    // A sale that this kiosk has not applied yet may be for any event.
-    const isConcerned = (event: string) => (items ?? chosen)?.some((item) => (item.event ?? event) === event) ?? true;
-    return shop.events().some((event) => isConcerned(event.id) && hasTakenPlace(event, Math.max(siteTime, shop.now)));
-  };
 
   /** Signs in the first manager of a new site as soon as that clerk is created. */
   onResponse(response: Response): void {
@@ -307,48 +258,15 @@ export class ClerkSession {
     return activeClerk(this.view());
   }
 
-  /** Called when the window opens. On a demo site it signs in the demo clerk as soon as there is a majority. */
-  open(): void {
-    if (this.deps.isDemo) void this.signInDemoClerk();
-  }
-
-  private async signInDemoClerk(): Promise<void> {
-    this.isSigningInDemoClerk = true;
+  /** Signs in the clerk that `prepare` resolves with, if any, unless somebody else signs in meanwhile. Only a demo site may do this. */
+  async signInWithoutPin(prepare: () => Promise<string | null>): Promise<void> {
+    invariant(this.deps.isDemo, 'only a demo signs a clerk in without a PIN');
+    this.isSigningIn = true;
     this.deps.feed.scheduleUrgentUpdate();
-    while (!(await this.trySignInDemoClerk())) await setTimeout(DEMO_RETRY_MS);
-    this.isSigningInDemoClerk = false;
+    const clerk = await prepare();
+    if (clerk !== null) this.signInState ??= { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
+    this.isSigningIn = false;
     this.deps.feed.scheduleUrgentUpdate();
-  }
-
-  /**
-   * Creates the demo clerk and opens a shift, unless they already exist, and signs that clerk in. Neither is requested twice, because the
-   * second request would be a refusal in the log.
-   * @returns false if the site is not ready yet, in which case the caller should try again
-   */
-  async trySignInDemoClerk(): Promise<boolean> {
-    const { id, name, pin, float } = DEMO_CLERK;
-    const { engine, driver, getRequests, kiosk } = this.deps;
-    const runAsOperator = (request: Request) => getRequests().handle(request, { kind: 'operator' });
-    // What is missing here may be in the part of the log that this kiosk has not applied yet.
-    if (this.findShift() === null && !(await driver.confirm())) return false;
-    if (engine.shop.clerks.get(id) === undefined) {
-      // All demo kiosks use the same request id, so the clerk is created only once.
-      const response = await runAsOperator({
-        op: 'clerk',
-        action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
-        id: `${DEMO_REQUEST_PREFIX}clerk`,
-      });
-      if (!response.ok) return isFinal(response);
-    }
-    if (this.findShift() === null) {
-      // The id is the same for an attempt that has timed out and its retry, even after a restart.
-      const requestId = `${DEMO_REQUEST_PREFIX}shift-${kiosk}-${engine.shop.shifts.closedCount}`;
-      const response = await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id, id: requestId });
-      if (!response.ok) return isFinal(response);
-    }
-    this.signInState ??= { clerk: id, pinHash: this.getPinHash(id), isLocked: false };
-    this.deps.feed.scheduleUrgentUpdate();
-    return true;
   }
 
   private get clerks(): readonly Clerk[] {
@@ -358,15 +276,6 @@ export class ClerkSession {
   /** Returns this kiosk's open shift with all its figures, or null. */
   findShift(): ShiftView | null {
     return this.deps.engine.findOpenShift();
-  }
-
-  /** Returns a refusal if the request needs a cash drawer and this kiosk has no open shift. */
-  private checkDrawer(request: Request): Refusal | null {
-    if ((request.op !== 'buy' && request.op !== 'void') || this.findShift() !== null) return null;
-    if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed'));
-    const sale = request.unpaid ? null : this.deps.engine.shop.sale(request.sale);
-    const refundsCash = sale !== null && sale.status === 'live' && hasCash(sale.payment) && sale.total > 0;
-    return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer')) : null;
   }
 
   private getPinHash(clerk: string): string | undefined {
@@ -493,8 +402,4 @@ function describeMissingPermission(request: Request, permission: Permission): Me
 /** Returns the refusal that makes the page ask for a PIN, and send the request again with it. */
 function askForPin(request: Request, needs: Permission | 'own_pin', why: MessageFields): Refusal {
   return { ...refusal(request, 'not_permitted', why), needs };
-}
-
-function refusal(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
-  return refusalFactory(request.op, 'id' in request ? request.id : undefined)(reason, { message, said });
 }

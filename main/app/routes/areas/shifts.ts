@@ -89,7 +89,7 @@ export function createShiftRoutes(deps: RouteDeps) {
     /** Opens the cash drawer, once, for a sale for which it has stayed shut. */
     openDrawerForSale: route(getDrawerAccess, saleIdSchema, (id) => {
       if (!service.sale(id)?.isDrawerDue) return;
-      kiosk.requests.shutDrawerSales.delete(id);
+      kiosk.shutDrawerSales.delete(id);
       deps.log(`clerk ${session.clerk?.id} opened the cash drawer for sale ${id}`);
       deps.openDrawer();
     }),

@@ -1,14 +1,23 @@
-import type { Request } from '../../../../shared/api/requests';
 import type { Response } from '../../../../shared/api/responses';
 import { listPossibleTwins } from '../../../../shared/calendar/twins';
-import type { EventAction, EventDetails } from '../../../../shared/commands/events/event.format';
+import type { EventAction, EventDetails, EventRequest } from '../../../../shared/commands/events/event.format';
 import { toLocalIso } from '../../../../shared/domain/day';
 import { getSalesEndTime, isOver } from '../../../../shared/domain/events/eventTimes';
+import { nameListsLacking } from '../../../../shared/domain/gate/listEvents';
 import type { EngineReader } from '../../../core/engine';
+import { listGuestLists } from '../../status/status';
+import type { HandlerDeps } from '../handler';
 
-/** A form shows its times and prices before it is saved. A typed command gets them in its response, so that a mistake shows at once. */
-export function addEventDetails(response: Response, request: Request, engine: Pick<EngineReader, 'shop' | 'siteTime'>): Response {
-  if (!response.ok || response.op !== 'event' || request.op !== 'event' || !setsDetails(request.action)) return response;
+/** Adds to the response to a typed `event create` which guest lists lack the event. The window asks about them in a dialog. */
+export function addListsLacking(response: Response, { action }: EventRequest, deps: HandlerDeps): Response {
+  if (!response.ok || response.op !== 'event' || action.kind !== 'create') return response;
+  const notOnLists = nameListsLacking(listGuestLists(deps), action.event.id);
+  return notOnLists.length > 0 ? { ...response, notOnLists } : response;
+}
+
+/** Adds an event's times and prices to the response to a typed command, so that a mistake shows at once, as it does in a form. */
+export function addEventDetails(response: Response, request: EventRequest, engine: Pick<EngineReader, 'shop' | 'siteTime'>): Response {
+  if (!response.ok || response.op !== 'event' || !setsDetails(request.action)) return response;
   const { shop, siteTime } = engine;
   const event = shop.events().find(({ id }) => id === response.event)!;
   const { starts, ends, salesEnd, allDay, categories } = event;

@@ -4,19 +4,25 @@ import { refusalFactory } from '../../../../shared/api/responses';
 import type { EventRequest } from '../../../../shared/commands/events/event.format';
 import { isSameGame, mayBeSameGame } from '../../../../shared/domain/events/eventTimes';
 import { findCaseTwin, findTwiceNamed } from '../../../../shared/domain/names';
+import { supports } from '../../../../shared/domain/site/features';
 import type { EventSpec } from '../../../../shared/domain/site/site';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
 import type { Pool } from '../../../core/tickets';
 import { getVenueSettings } from '../../status/status';
-import type { Handler } from '../handler';
-import { buildEventCommand } from './eventCommand';
+import { copyFields, type Handler, isTyped } from '../handler';
+import { addEventDetails, addListsLacking } from './eventDetails';
 
 export const event: Handler<'event'> = {
   check(request, { requestId }, deps) {
     const mistake = findMistake(request, deps.engine.shop.inventory.pools, getVenueSettings(deps).timeZone);
     return mistake && refusalFactory('event', requestId)('not_allowed', mistake);
   },
-  build: buildEventCommand,
+  build({ doubleheader: _, ...request }, base, { engine }) {
+    const realigns = request.action.kind !== 'create' && supports(engine.shop, 'realigning');
+    return { ...copyFields(request, base), ...(realigns && { realigns }) };
+  },
+  amend: (response, request, deps, actor) =>
+    isTyped(actor) ? addEventDetails(addListsLacking(response, request, deps), request, deps.engine) : response,
 };
 
 function findMistake({ action, doubleheader }: EventRequest, pools: readonly Pool[], timeZone: string): MessageFields | null {

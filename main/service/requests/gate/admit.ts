@@ -26,7 +26,7 @@ import type { Handler, HandlerDeps } from '../handler';
 import type { Earlier } from '../repeats';
 import { toAttempt } from '../submitter';
 import { readCode } from './codes';
-import { checkGateReady, excuseWhileLoading } from './doubts';
+import { addGateDoubts, checkGateReady, excuseWhileLoading } from './doubts';
 import { buildGroupScan, listGateGroups } from './groups';
 import { chooseListScan, findListTickets, findUncheckableList, type Gate, nameGamesLacking } from './listScans';
 import { nameGuest } from './names';
@@ -50,10 +50,12 @@ export const admit: Handler<'admit'> = {
     return wait === null ? attempt : refusedHere(wait);
   },
   explain: (refusal, command, deps) => addRefusalDetails(excuseWhileLoading(refusal, deps) ?? refusal, command, deps),
+  amend: addGateDoubts,
 };
 
 export const verify: Handler<'verify'> = {
   answer: async (request, deps) => (await checkGateReady(request, deps)) ?? handleVerify(request, deps),
+  amend: addGateDoubts,
 };
 
 /** Reads the ticket of a guest. The log then decides whether it was already used. An offline kiosk checks its own ledger instead. */

@@ -2,6 +2,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
+import type { Actor } from '../../../../shared/api/service';
 import type { AdmitRequest } from '../../../../shared/commands/gate/admit.format';
 import type { VerifyRequest } from '../../../../shared/commands/gate/verify';
 import type { ClockRequest, ClockResponse } from '../../../../shared/commands/site/clock';
@@ -45,8 +46,15 @@ export function excuseWhileLoading(refusal: Refusal, { engine }: HandlerDeps): R
   return mustWait ? refusalFactory(refusal.op, refusal.requestId)('loading', messageFields('gate_loading')) : null;
 }
 
+/** Adds to a response what this kiosk may not know of the gates and the guest lists. It is a handler's `amend`. */
+export function addGateDoubts(response: Response, _: unknown, deps: HandlerDeps, actor: Actor): Response {
+  if (!response.ok) return response.reason === 'no_majority' ? response : addListsAsOf(response, deps);
+  // The window finds the missing gates in its view, so its scans need not wait for another one to be built.
+  return actor.kind === 'operator' ? addMissingGates(response, deps) : response;
+}
+
 /** At a gate that is cut off, adds to a refusal that a later change of a guest list might overturn how old its lists are. */
-export function addListsAsOf(refusal: Refusal, deps: HandlerDeps): Refusal {
+function addListsAsOf(refusal: Refusal, deps: HandlerDeps): Refusal {
   const { op, reason, said, ticket } = refusal;
   const isUnknown = said?.code === 'code_not_listed' || said?.code === 'code_unreadable';
   const isOffList = reason === 'unlisted' || (reason === 'wrong_event' && ticket?.list !== undefined);
@@ -57,7 +65,7 @@ export function addListsAsOf(refusal: Refusal, deps: HandlerDeps): Refusal {
 }
 
 /** Adds to a response that counts guests which gates are missing from its figures, if any are. */
-export function addMissingGates(response: Extract<Response, { ok: true }>, { feed, engine }: HandlerDeps): Response {
+function addMissingGates(response: Extract<Response, { ok: true }>, { feed, engine }: HandlerDeps): Response {
   const add = <R>(counted: R, figures: Parameters<typeof listMissingGates>[1]) => {
     const missingGates = figures.length === 0 ? [] : listMissingGates(feed.sharedView, figures, engine.siteTime).map(({ id }) => id);
     return missingGates.length === 0 ? counted : { ...counted, missingGates };

@@ -3,9 +3,19 @@ import type { Response } from '../../../../shared/api/responses';
 import type { Command } from '../../../../shared/commands';
 import type { PaymentDetails } from '../../../../shared/domain/money/payment';
 import { computeTakings } from '../../../../shared/domain/money/takings';
+import { getVenueSettings } from '../../status/status';
+import type { HandlerDeps } from '../handler';
 
-/** If an action takes longer than this, the drawer stays shut, because the clerk may no longer be standing at it. */
-export const DRAWER_DEADLINE_MS = 15_000;
+/** Opens the drawer if cash changes hands in a clerk's action. If the clerk may have left, it stays shut. It is a handler's `onOutcome`. */
+export function openDrawerIfNeeded(action: Request | Command, response: Response, deps: HandlerDeps, isClerkThere: boolean): void {
+  const { self, engine, window, shutDrawerSales } = deps;
+  const isOwnSale = (sale: string) => engine.findSale(sale)?.kiosk === self.id;
+  // A shift that was opened offline has the number 0.
+  const isOwnShift = (shift: number) => shift === 0 || engine.shop.shifts.view(shift)?.kiosk === self.id;
+  if (!needsCashDrawer(action, response, getVenueSettings(deps).currency, isOwnSale, isOwnShift)) return;
+  if (isClerkThere) window?.openDrawer();
+  else if (response.ok && response.op === 'buy') shutDrawerSales.add(response.sale);
+}
 
 /**
  * Reports whether a clerk needs the cash drawer after an action. It is not needed after closing a shift, because the clerk has already

@@ -1,37 +1,11 @@
-/** Clerks and their shifts. */
-
 import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
 import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest } from '../../../../shared/commands/money/shifts';
-import { addNeeded, findNameHolder } from '../../../../shared/domain/clerks/clerkRules';
-import { findCaseTwin } from '../../../../shared/domain/names';
-import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { canonicalJson } from '../../../lib/hash';
-import { hashPin } from '../../signIn/pins';
 import { copyFields, type Handler, type HandlerDeps } from '../handler';
-import { resolveChecks } from './bankChecks';
 import type { Earlier } from '../repeats';
-
-/** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */
-export const clerk: Handler<'clerk'> = {
-  check({ action }, { requestId }, { engine: { shop } }) {
-    const refuse = (why: MessageFields) => refusalFactory('clerk', requestId)('not_allowed', why);
-    const twin = action.kind === 'add' ? findCaseTwin(action.target, shop.clerks.keys()) : undefined;
-    if (twin !== undefined) return refuse(messageFields('clerk_exists', twin));
-    const before = shop.clerks.get(action.target);
-    // The log says what is wrong with the id.
-    if ((action.kind === 'add') !== (before === undefined)) return null;
-    const active = action.kind === 'add' || (action.active ?? before!.active);
-    const holder = findNameHolder({ id: action.target, name: action.name ?? before!.name, active }, [...shop.clerks.values()]);
-    return holder === undefined ? null : refuse(messageFields('clerk_name_taken', holder.name, holder.id));
-  },
-  async build({ action }, base) {
-    if (action.kind === 'add')
-      return { op: 'clerk', ...base, action: { ...action, permissions: addNeeded(action.permissions), pin: await hashPin(action.pin) } };
-    const { pin, permissions, ...rest } = action;
-    const pinField = pin === undefined ? {} : { pin: await hashPin(pin) };
-    return { op: 'clerk', ...base, action: { ...rest, ...(permissions && { permissions: addNeeded(permissions) }), ...pinField } };
-  },
-};
+import { resolveChecks } from './bankChecks';
+import { openDrawerIfNeeded } from './cashDrawer';
 
 /** Opens, closes or updates a shift. If the request names no shift, it applies to this kiosk's open shift. */
 export const shift: Handler<'shift'> = {
@@ -56,6 +30,7 @@ export const shift: Handler<'shift'> = {
     return 'ok' in checks ? checks : { op: 'shift', ...base, action: { kind: 'close', shift, counted: action.counted, ...checks } };
   },
   explain: (refusal, { action }) => (action.kind === 'float' || action.kind === 'close' ? explainCorrection(refusal) : refusal),
+  onOutcome: openDrawerIfNeeded,
 };
 
 export const recount: Handler<'recount'> = {
@@ -66,7 +41,7 @@ export const recount: Handler<'recount'> = {
   },
 };
 
-/** If a shift is closed, the log's message says to open a new one. That does not help with a correction of the old one. */
+/** Rewords the refusal of a correction to a closed shift. The log's message says to open a new one, which does not help there. */
 export function explainCorrection(refusal: Refusal): Refusal {
   return refusal.said?.code === 'shift_closed' ? { ...refusal, ...toMessageFields({ ...refusal.said, code: 'shift_final' }) } : refusal;
 }

@@ -11,6 +11,7 @@ import { messageFields } from '../../../../shared/i18n/messages';
 import { type Attempt, final, refusedHere, tryAgain } from '../../outbox/attempt';
 import { buildNamesakesField } from '../events/packages';
 import type { Handler, HandlerDeps, SendOptions } from '../handler';
+import { openDrawerIfNeeded } from '../money/cashDrawer';
 import { resultToResponse } from '../submitter';
 
 /** The exclusive upper bound of a sale's secret, a random 32-bit number that goes into the code of each of its tickets. */
@@ -20,7 +21,18 @@ export function createSaleSecret(): number {
   return randomInt(1, SECRET_LIMIT);
 }
 
-export const buy: Handler<'buy'> = { build, send, resume, explain };
+export const buy: Handler<'buy'> = {
+  build,
+  send,
+  resume,
+  explain,
+  amend(response, _, { window }) {
+    if (!response.ok && response.reason === 'no_majority') window?.onSaleWithoutMajority();
+    return response;
+  },
+  onOutcome: openDrawerIfNeeded,
+  delaysView: true,
+};
 
 async function build(request: BuyRequest, base: CommandBase, deps: HandlerDeps): Promise<BuyCommand | Refusal> {
   const { engine } = deps;

@@ -1,11 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Response } from '../../../../shared/api/responses';
-import type { AttendanceRequest } from '../../../../shared/commands/gate/attendance';
 import type { DueRefund, RefundsRequest } from '../../../../shared/commands/sales/refunds';
 import type { PaymentDetails } from '../../../../shared/domain/money/payment';
 import { computeRefund } from '../../../../shared/domain/money/takings';
 import { SaleMatcher, type ShopReader, unknownEventMessage } from '../../../core/tickets';
-import type { AttendanceTotals } from '../../../reports/gate/attendanceTotals';
 import { LastResultCache } from '../../../reports/lastResult';
 
 const LISTED_SALES_MAX = 100;
@@ -62,17 +60,4 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
     total: due.reduce((cents, { total }) => cents + total, 0),
     cash: [...balances.values()].reduce((cents, balance) => cents + cashDue(balance), 0),
   };
-}
-
-/** Says who came, according to this kiosk's log. */
-export async function handleAttendance(
-  { op, event }: AttendanceRequest,
-  { inventory }: ShopReader,
-  totals: AttendanceTotals,
-  timeZone: string,
-): Promise<Response> {
-  if (event === undefined)
-    return { ok: true, op, attendance: (await totals.ofPeriod({})).filter(({ admitted }) => admitted > 0), timeZone };
-  if (inventory.get(event) === undefined) return { ok: false, op, reason: 'unknown_event', ...unknownEventMessage(event, inventory.ids) };
-  return { ok: true, op, attendance: await totals.ofEvent(event), timeZone };
 }

@@ -4,7 +4,7 @@ import type { PassListPreview, PassListRequest } from '../../../../shared/comman
 import type { Pass } from '../../../../shared/domain/sales/passList';
 import { byDepth } from '../../../../shared/testing/depth';
 import type { Outcome } from '../../../core/engine';
-import type { ShopState } from '../../../core/tickets';
+import { ShopState } from '../../../core/tickets';
 import { applyOne, bootstrapSite, buy, event } from '../../../core/tickets/fixtures';
 import { Random } from '../../../simulator/random';
 import { COMP_PRICE, createPassKiosk, createPassSite } from '../testing/passKiosk';

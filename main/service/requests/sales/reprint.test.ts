@@ -23,8 +23,11 @@ async function replaceBoth() {
   const savedQueue = { store: { add }, jobs: [], choice: null };
   const queue = new PrintQueue({ savedQueue, spooler, receiptSpooler: spooler, findSale: sale } as unknown as QueueDeps);
   await queue.stop();
-  const reprinter = new Reprinter({ engine: { findSale: sale, problem: null }, log: vi.fn() });
-  reprinter.enqueue = (order) => queue.add({ ...order, clerk: 'ann', printer: null, paper: 'sheet' });
+  const reprinter = new Reprinter({
+    engine: { findSale: sale, problem: null },
+    window: { print: (order) => queue.add({ ...order, clerk: 'ann', printer: null, paper: 'sheet' }) },
+    log: vi.fn(),
+  });
   const reprintFirst = () => reprinter.reprint({ op: 'reprint', sale: SALE, tickets: [{ event: 'match', number: 11 }] }, 'again');
   return { reprinter, response, queuedNumbers, reprintFirst };
 }

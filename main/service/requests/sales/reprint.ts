@@ -6,24 +6,26 @@ import type { PickUpRequest, PickUpResponse } from '../../../../shared/commands/
 import { isReplacementPrint } from '../../../../shared/domain/sales/sales';
 import { describeError, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
-import type { PrintOrder } from '../../../io/printing/deps';
 import { findTicketStatus, isSameTicket } from '../../../io/printing/jobs';
 import { canonicalJson } from '../../../lib/hash';
+import type { WindowParts } from '../windowParts';
 
 const CACHED_RESPONSES_MAX = 1_000;
 
 type PrintingRequest = ReprintRequest | PickUpRequest;
 
+interface ReprinterDeps {
+  readonly engine: Pick<EngineReader, 'findSale' | 'problem'>;
+  readonly window: Pick<WindowParts, 'print'> | null;
+  readonly log: (line: string) => void;
+}
+
 /** Adds reprints, pick-ups and replacements to the window's print queue. It claims each ticket in the log, so that copies are counted. */
 export class Reprinter {
-  /** Adds tickets to the print queue, or rejects with an AppError. It is null if the kiosk runs without a window. */
-  enqueue: ((order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued' | 'handOver'>) => Promise<unknown>) | null = null;
   /** The recent responses by request id, with what was asked for, so that a repeated request does not print again. */
   private readonly responses = new Map<string, { readonly content: string; readonly response: ReprintResponse | PickUpResponse }>();
 
-  constructor(
-    private readonly deps: { readonly engine: Pick<EngineReader, 'findSale' | 'problem'>; readonly log: (line: string) => void },
-  ) {}
+  constructor(private readonly deps: ReprinterDeps) {}
 
   /**
    * Queues the replacement tickets from a `replace` command. A repeated request must not print them twice, so tickets are skipped if they
@@ -37,9 +39,9 @@ export class Reprinter {
     });
     const references = tickets.map(({ event, number }) => ({ event, number }));
     if (references.length === 0) return response;
-    if (this.enqueue === null) return { ...response, notQueued: true };
+    if (this.deps.window === null) return { ...response, notQueued: true };
     try {
-      await this.enqueue({ sale, tickets: references, skipQueued: true });
+      await this.deps.window.print({ sale, tickets: references, skipQueued: true });
       return response;
     } catch (error) {
       this.deps.log(`the new tickets of sale ${sale.sale} were not queued: ${(error as Error).message}`);
@@ -87,9 +89,9 @@ export class Reprinter {
     const requestedTickets = request.tickets ?? validTickets.map(({ event, number }) => ({ event, number }));
     const matches = requestedTickets.flatMap((ticket) => validTickets.find((other) => isSameTicket(other, ticket)) ?? []);
     if (matches.length < requestedTickets.length) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
-    if (this.enqueue === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
+    if (this.deps.window === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
     try {
-      await this.enqueue({ sale, tickets: requestedTickets });
+      await this.deps.window.print({ sale, tickets: requestedTickets });
     } catch (error) {
       return refuse('not_allowed', toMessageFields(describeError(error)));
     }

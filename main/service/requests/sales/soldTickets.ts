@@ -1,14 +1,12 @@
-/** The requests that work on an earlier sale. */
+/** Cancelling, printing and replacing the tickets of an earlier sale, and the checks that all requests about one share. */
 
 import { randomBytes } from 'node:crypto';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
 import type { ReplaceCommand } from '../../../../shared/commands/sales/replace.format';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
-import { formatSaleId } from '../../../core/tickets';
 import { refusedHere, tryAgain } from '../../outbox/attempt';
 import type { SaleUse } from '../../outbox/cardSales';
-import { explainCorrection } from '../money/shifts';
 import { addCodeDigests } from '../gate/codes';
 import { copyFields, type Handler, type HandlerDeps, type RequestOf } from '../handler';
 import { toAttempt } from '../submitter';
@@ -40,30 +38,6 @@ export const cancel: Handler<'cancel'> = {
   },
   // A cancellation is journaled at once, and takes effect when it is committed.
   explain: (refusal, { target }) => (refusal.reason === 'timeout' ? { ...refusal, ...messageFields('cancelling', target) } : refusal),
-};
-
-/** Voids a sale or some of its tickets. The refund is booked to this kiosk's open shift, unless the payment failed. */
-export const voidSale: Handler<'void'> = {
-  check(request, base, deps) {
-    // Two logs may have printed one id. Unless the request says more, it might refund another customer's sale.
-    const [, other] = deps.engine.shop.sales.findAll(request.sale);
-    if (other !== undefined && request.tickets === undefined && request.expects === undefined)
-      return refusalFactory('void', base.requestId)('bad_request', messageFields('which_sale', request.sale, formatSaleId(other)));
-    return checkSale(request, 'money', base, deps);
-  },
-  build(request, base, deps) {
-    const { tickets: _, ...fields } = copyFields(request, base);
-    const tickets = resolveTickets(request, base, deps);
-    if ('ok' in tickets) return tickets;
-    const drawer = request.unpaid ? {} : deps.submitter.buildShiftField(base.clerk);
-    return { ...fields, ...drawer, ...tickets, ...(request.undo && buildRestoringField(deps)) };
-  },
-};
-
-export const payment: Handler<'payment'> = {
-  check: (request, base, deps) => checkSale(request, 'money', base, deps),
-  build: copyFields,
-  explain: explainCorrection,
 };
 
 /** Claims tickets for printing. Nothing is printed without a claim, so no ticket is printed twice by accident. */
@@ -100,13 +74,19 @@ export const replace: Handler<'replace'> = {
   },
 };
 
-function checkSale({ op, sale }: { op: string; sale: string }, use: SaleUse, base: CommandBase, { cards }: HandlerDeps): Refusal | null {
+/** Returns a refusal if the open question of a card sale forbids this use of it. */
+export function checkSale(
+  { op, sale }: { op: string; sale: string },
+  use: SaleUse,
+  base: CommandBase,
+  { cards }: HandlerDeps,
+): Refusal | null {
   const obstacle = cards.findObstacle(sale, use);
   return obstacle && refusalFactory(op, base.requestId)('not_allowed', toMessageFields(obstacle));
 }
 
 /** Returns a command's `tickets` field, or a refusal. If only a ticket's number is given, the event is looked up in the sale. */
-function resolveTickets(
+export function resolveTickets(
   { op, sale, tickets }: RequestOf['void' | 'replace'],
   base: CommandBase,
   deps: HandlerDeps,

@@ -38,7 +38,7 @@ export const pickUp: Handler<'pick-up'> = {
 
 async function handOver(request: PickUpRequest, requestId: string, deps: HandlerDeps): Promise<Response> {
   const { op, sale: id, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS } = request;
-  const { engine, reprinter, cards, self } = deps;
+  const { engine, reprinter, window, cards, self } = deps;
   const refuse = refusalFactory(op, requestId);
   const sale = reprinter.findLiveSale(request, requestId);
   if ('ok' in sale) return sale;
@@ -48,9 +48,9 @@ async function handOver(request: PickUpRequest, requestId: string, deps: Handler
   if (obstacle !== null) return refuse('not_allowed', toMessageFields(obstacle));
   const tickets = listUnprintedTickets(sale);
   if (tickets.length === 0) return refuse('closed', messageFields('event_cancelled', sale.items[0]!.eventName));
-  if (reprinter.enqueue === null) return refuse('not_allowed', messageFields('no_window', id));
+  if (window === null) return refuse('not_allowed', messageFields('no_window', id));
   try {
-    await reprinter.enqueue({ sale, tickets, handOver: true });
+    await window.print({ sale, tickets, handOver: true });
   } catch (error) {
     const why = describeError(error);
     const reason = why.code === 'picked_up' ? 'printed' : why.code === 'hand_over_needs_network' ? 'no_majority' : 'not_allowed';

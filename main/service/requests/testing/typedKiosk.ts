@@ -37,6 +37,7 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     files: { site: { site: 'campus' } },
     links: { listKeys: { ids: [] } },
     outbox: { on() {} },
+    window: null,
     cards: { enter: () => null, find: () => undefined, findObstacle: () => null },
   } as unknown as HandlerDeps;
   const requests = new Requests({ ...parts, submitter: new Submitter(parts), reprinter: new Reprinter(parts) }, createSession(shop));

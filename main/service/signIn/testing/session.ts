@@ -24,10 +24,9 @@ export function createPinGuard(now: () => number, onWrongPin = async (_clerk: st
 /** Returns the session of kiosk 1. By default the kiosk reaches a majority, and its clock stands still. */
 export function createSession(shop: ShopState, overrides: Partial<ClerkSessionDeps> = {}): ClerkSession {
   return new ClerkSession({
-    kiosk: 1,
     isDemo: false,
     engine: { shop, siteTime: shop.now, isTimeInDoubt: false, findOpenShift: () => shop.shifts.findOpen(1) },
-    getRequests: () => ({ handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null }),
+    findPendingCommand: () => null,
     driver: { confirm: async () => true },
     pins: createPinGuard(() => 0),
     pinReset: { findPendingPin: () => undefined },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { VoidRequest } from '../../../../shared/commands/sales/void.format';
 import { batch, bootstrapSite, buy, event, offlineSale } from '../../../core/tickets/fixtures';
 import type { HandlerDeps } from '../handler';
-import { voidSale } from './soldTickets';
+import { voidSale } from './refund';
 
 it('refunds a sale whose id two logs have printed only if the request names its tickets or its amount', async () => {
   const shop = bootstrapSite(event('match', 10));
