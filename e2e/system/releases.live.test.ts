@@ -24,6 +24,9 @@ import { Site } from '../harness/site';
 
 /** If one of these tests fails, sites that run a release can't be updated: change the code, not the sample. */
 
+/** A backup has a low priority, so on a busy machine it can outlast the usual timeouts. */
+const BACKUP_TIMEOUT_MS = 300_000;
+
 async function expectToContinue(sample: string): Promise<void> {
   const site = new Site();
   onTestFinished(() => site.remove());
@@ -72,25 +75,24 @@ async function expectToContinue(sample: string): Promise<void> {
   expect(await site.ask(SAMPLE_KIOSK, { op: 'admit', code, gate: 'match' })).toMatchObject({ reason: 'already_used' });
   await site.askUntilOk(SAMPLE_KIOSK, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'today' });
   expect(site.stderr(SAMPLE_KIOSK)).not.toContain('aside');
+  if (shop.commandsVersion < LINKED_COMMANDS_VERSION) await expectAutomaticFinish(site, slot);
 }
 
-it.for(RELEASES)('a kiosk continues with the data of release %s', (version) => expectToContinue(path.join(RELEASES_FOLDER, version)));
-
-it('a kiosk with the oldest log backs up, and turns on the commands of the previous release by itself', { timeout: 400_000 }, async () => {
-  const site = new Site();
-  onTestFinished(() => site.remove());
-  await unpackSample(path.join(RELEASES_FOLDER, RELEASES[0]!), site);
-  await site.start(SAMPLE_KIOSK);
+/** Gives the kiosk a place for backups. It must then turn on the commands of the previous release by itself, and no newer ones. */
+async function expectAutomaticFinish(site: Site, lastOldSlot: number): Promise<void> {
   const target = path.join(site.folder, 'stick');
   await mkdir(target);
   await site.askUntilOk(SAMPLE_KIOSK, { op: 'backups', target });
   const listVersions = async () => {
-    const { log } = await site.askUntilOk<ShowResponse>(SAMPLE_KIOSK, { op: 'show' });
+    const { log } = await site.askUntilOk<ShowResponse>(SAMPLE_KIOSK, { op: 'show', from: lastOldSlot + 1 });
     return log.filter(({ kind }) => kind === 'version').map(({ version }) => version);
   };
-  // A backup has a low priority, so on a busy machine it can outlast the usual timeouts.
-  await expect.poll(listVersions, { timeout: 300_000, interval: 500 }).toEqual([LINKED_COMMANDS_VERSION]);
-});
+  await expect.poll(listVersions, { timeout: BACKUP_TIMEOUT_MS, interval: 500 }).toEqual([LINKED_COMMANDS_VERSION]);
+}
+
+it.for(RELEASES)('a kiosk continues with the data of release %s', { timeout: 400_000 }, (version) =>
+  expectToContinue(path.join(RELEASES_FOLDER, version)),
+);
 
 const isSaving = process.env.QK_SAVE_SAMPLE !== undefined;
 if (isSaving || DEPTH === 'nightly')
