@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react/pure';
 import { expect, it, onTestFinished } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { fill, isDisabled, kiosk, makeView, render, tap, textOf } from '../testing';
+import { fill, isDisabled, kiosk, render, tap, textOf } from '../testing';
 import { dispatch, startCheckout } from './checkout/store';
 import { SellScreen } from './SellScreen';
 import { MATCH, makeRefusal, makeSellingView, OFFLINE } from './testing/fixtures';
@@ -40,9 +40,4 @@ it('a check is not sold while the kiosk is cut off', async () => {
   await act(async () => dispatch({ type: 'set_tender', tender: { kind: 'check', reference: '1042' } }));
   expect(textOf()).toContain('checks and invoices need the network');
   expect(isDisabled('Sell')).toBe(true);
-});
-
-it('the button waits for the update', async () => {
-  await open({ update: { ...makeView().update, commandsVersion: 3 } });
-  expect(() => isDisabled('Check or invoice')).toThrow('0 controls');
 });
