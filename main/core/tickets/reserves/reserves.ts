@@ -11,7 +11,7 @@ import type {
   TicketNumbers,
 } from '../../../../shared/domain/reserves/reserves';
 import type { Inventory, Pool } from '../events/pool';
-import { HeldBack } from './heldBack';
+import { HeldBack } from './frozen';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;

@@ -1,6 +1,6 @@
 import type { Inventory } from '../events/pool';
 import type { Saved, SnapshotHeader } from '../snapshotHeader';
-import type { HeldBack } from './heldBack';
+import type { HeldBack } from './frozen';
 import { Reserves } from './reserves';
 
 /** The withheld numbers are not here, but in each event's `Pool`, which keeps them from becoming free. */

@@ -26,7 +26,7 @@ import { listReleasedIndexes, recordHistory } from '../../sales/commands/handIn'
 import { cancel, isUsed } from '../../sales/commands/reversal';
 import { SaleMatcher } from '../../sales/saleRow';
 import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../../sales/sales';
-import { toHeldBackView } from '../heldBack';
+import { toHeldBackView } from '../frozen';
 import { deriveReserveId, listEventNumbers, listReserveNumbers } from '../reserves';
 
 /** Lends a reserve to a kiosk. The kiosk must be a member, and must not have been reported as stolen. */
