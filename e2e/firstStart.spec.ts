@@ -283,7 +283,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect(newSheet.fingerprint).not.toBe(sheet.fingerprint);
   const restoredPage = await waitForKiosk(replacement.app);
   await sellAsManager(restoredPage, 1);
-  // Of the 50 tickets, two were sold, five are held back, and one more has just been sold.
+  // Of the 50 tickets, two were sold, five are frozen, and one more has just been sold.
   expect((await call(restoredPage, 'view')).events).toMatchObject([{ remaining: 42 }]);
 });
 

@@ -184,7 +184,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await openFlowFromNotice(page, /Recover$/, PIN);
       await confirmRecovery(page, [2], { Match: 7 });
       await goToScreen(page, 'Kiosks');
-      await expect(page.getByText('A recovery holds back 7 tickets')).toBeVisible();
+      await expect(page.getByText('A recovery freezes 7 tickets')).toBeVisible();
       await tapButtons(page, 'Put back on sale');
       await enterManagerPin(page, PIN);
       await tick(page, 'None were sold');
@@ -482,10 +482,10 @@ test(
       await expect(page.getByTestId('event-match')).toContainText('99 of 101 left');
       // This site has never had a place for backups.
       await expect(page.locator('.notices li:not([data-testid=backup])')).toHaveText([]);
-      const { events, heldBack, reserves } = await call(page, 'view');
-      expect({ events, heldBack, states: reserves.map(({ state }) => state) }).toMatchObject({
+      const { events, frozen, reserves } = await call(page, 'view');
+      expect({ events, frozen, states: reserves.map(({ state }) => state) }).toMatchObject({
         events: [{ sold: 1 }],
-        heldBack: [],
+        frozen: [],
         states: ['open', 'open'],
       });
       expect(events[0]!.heldBack).toBe(1);

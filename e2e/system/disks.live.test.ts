@@ -182,7 +182,7 @@ it('a disk hands in its last sale: as one that may have happened after a power c
   expect((await readJournal(stopped.disk)).commitIndex).toBeGreaterThanOrEqual(stopped.slot);
 });
 
-it('a restore from a disk that lost its power has every sale, or names it and holds its number back', async (context) => {
+it('a restore from a disk that lost its power has every sale, or names it and freezes its number', async (context) => {
   const mounts = valueOrSkip(context, await Namespace.open());
   const site = await DiskSite.make(1, mounts);
   valueOrSkip(context, await site.mount(1, 'EROFS'));

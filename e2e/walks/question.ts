@@ -25,7 +25,7 @@ export function readShop({ data }: Kiosk, slot = 0): Promise<ShopState> {
  * @returns the answer, the requests that the dialog sends for it, and the numbers that must stay off sale
  */
 export function answerQuestion(shop: ShopState, state: ShowResponse['state'], reserve: string, log: Log, missing: readonly Sale[]) {
-  const facts = { reserves: state.reserves ?? [], heldBack: state.heldBack ?? [] };
+  const facts = { reserves: state.reserves ?? [], frozen: state.heldBack ?? [] };
   const isProposed = planLoss(shop, facts, { reserve, isCorrection: false, noneSold: [] }).events.every(({ isHandedIn }) => isHandedIn);
   const answer = isProposed || missing.length === 0 ? 'none' : 'some';
   const noneSold = answer === 'none' ? [EVENT] : [];
@@ -36,7 +36,7 @@ export function answerQuestion(shop: ShopState, state: ShowResponse['state'], re
   const isPromised = (sale: Sale, number: number) => {
     const generation = log.ancestors.indexOf(sale.log);
     if (isAnswered(deriveReserveId(sale.id)) || (generation >= 0 && isProposed && hasRecovery)) return true;
-    const holder = shop.reserves.findHeldBack(EVENT, number)?.id;
+    const holder = shop.reserves.findFrozen(EVENT, number)?.id;
     return generation >= 0 && isAnswered(holder) && splitId(holder!).tag === shop.logTags.all[generation]!.tag;
   };
   const promised = missing.flatMap((sale) => sale.tickets.flatMap(({ number }) => (isPromised(sale, number) ? number : [])));

@@ -173,7 +173,7 @@ export class Verdict {
     return numbers;
   }
 
-  /** Returns the reserves that a write-off can free, and then what is held back, to which their numbers may pass. */
+  /** Returns the reserves that a write-off can free, and then what is frozen, to which their numbers may pass. */
   private async listWriteOffs() {
     const { reserves = [], heldBack = [] } = await this.show();
     return [...reserves.filter(({ state }) => state === 'lost' || state === 'written_off'), ...heldBack];

@@ -109,7 +109,7 @@ export class ReserveChecker {
       for (const note of result.notes) if (note.kind === 'replaced') this.onCancelled(note.other);
   }
 
-  /** Checks that free, lent, sold, held-back and withheld numbers are disjoint and add up to the capacity, and that conflicts raise alarms. */
+  /** Checks that free, lent, sold, frozen and withheld numbers are disjoint and add up to the capacity, and that conflicts raise alarms. */
   checkPools({ inventory, reserves }: ShopState): void {
     const alarmCount = reserves.alarms.filter(({ note }) => 'scan' in note).length;
     assertRule(
@@ -136,7 +136,7 @@ export class ReserveChecker {
       assertRule(
         lent + heldBack === offSale.length,
         'pool',
-        `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${offSale.length} in all`,
+        `${spec.id} counts ${lent} lent and ${heldBack} off sale, not ${offSale.length} in all`,
       );
     }
   }

@@ -4,7 +4,7 @@ import { messages } from '../messages';
 import { fill, findAll, kiosk, render, tap, textOf } from '../testing';
 import { RestoreSite } from './RestoreSite';
 
-it('holds back a quarter of what is left, unless another number is typed', async () => {
+it('freezes a quarter of what is left, unless another number is typed', async () => {
   const next = () => tap(findAll('[type=submit]')[0]!);
   const events = ['match', 'gala'].map((id) => ({ id, name: id, capacity: 100, sold: 20, remaining: 80, free: 80, margin: 30 }));
   const checks = { fingerprint: null, chain: [], uncertain: null, isDamaged: false, later: null, uncompared: 0 };
@@ -17,7 +17,7 @@ it('holds back a quarter of what is left, unless another number is typed', async
   expect(textOf()).toContain('The offline work of kiosk 2 is restored too, from two.backup. Sales: 3.');
   await next();
   await fill(/gala/, '7');
-  expect(textOf()).toContain('Held back in all: 87.');
+  expect(textOf()).toContain('Frozen in all: 87.');
   await next();
   await next();
   expect(kiosk.calls('restoreSite')[0]?.unseen).toEqual([

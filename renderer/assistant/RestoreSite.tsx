@@ -5,7 +5,7 @@ import type { Unseen } from '../../shared/commands/site/recover';
 import { getMachineTimeZone } from '../../shared/domain/site/region';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { useCall, useDeviceRoute } from '../api/queries';
-import { HeldBackTotal, toUnseenField, useEventFields } from '../features/event-forms/useEventFields';
+import { FrozenTotal, toUnseenField, useEventFields } from '../features/event-forms/useEventFields';
 import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -216,7 +216,7 @@ function UnseenStep({ summary: { events, uncertain }, initial, onSubmit, ...navi
     <Step {...navigation} title={texts.unseenTitle} canContinue={numbers !== null} onNext={() => onSubmit(numbers!)}>
       <p className="hint">{texts.unseenHint}</p>
       {fields}
-      <HeldBackTotal unseen={withUncertain ?? null} findStock={(event) => events.find(({ id }) => id === event)!} />
+      <FrozenTotal unseen={withUncertain ?? null} findStock={(event) => events.find(({ id }) => id === event)!} />
     </Step>
   );
 }

@@ -39,7 +39,7 @@ function describeEvent(event: EventState, now: number, { site: { timeZone, curre
     texts.sold(formatNumber(event.sold)),
     quotas !== '' && texts.quotas(quotas),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
-    event.heldBack !== undefined && texts.heldBack(formatNumber(event.heldBack)),
+    event.heldBack !== undefined && texts.offSale(formatNumber(event.heldBack)),
     countListPlaces(event) > 0 && messages.lists.places(formatNumber(countListPlaces(event))),
     event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
   ];

@@ -61,7 +61,7 @@ interface TicketFieldsProps {
 export function TicketFields({ form, currency, event, mistake, children, more, onChange }: TicketFieldsProps) {
   const texts = messages.events;
   const sold = event?.sold ?? 0;
-  const [held, listed, heldBack] = [countHeld(event ?? {}), countListPlaces(event ?? {}), event?.heldBack ?? 0];
+  const [held, listed, offSale] = [countHeld(event ?? {}), countListPlaces(event ?? {}), event?.heldBack ?? 0];
   const setCategory = (key: number, patch: Partial<CategoryForm>) =>
     onChange({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...patch } : category)) });
   const addCategory = () => {
@@ -93,7 +93,7 @@ export function TicketFields({ form, currency, event, mistake, children, more, o
         />
       </div>
       {notice && <p className="dialog-warning">{notice}</p>}
-      {sold + held + listed + heldBack > 0 && <p className="hint">{texts.capacityHint(sold, held, listed, heldBack)}</p>}
+      {sold + held + listed + offSale > 0 && <p className="hint">{texts.capacityHint(sold, held, listed, offSale)}</p>}
       <FieldGroup className="price-rows" label={texts.categories(currency)} error={describe(['categories'])}>
         {form.categories.map((category, index) => (
           <div key={category.key} className="price-row">

@@ -186,7 +186,7 @@ it.each([
   expect(kiosk.calls('cancelInvitation')).toHaveLength(1);
 });
 
-it('an import of damaged data names what may have happened, and stays on offer when nothing is held back any more', async () => {
+it('an import of damaged data names what may have happened, and stays on offer when nothing is frozen any more', async () => {
   const uncertain = { sales: 1, cents: 3_600, refunded: 0, used: 0, numbers: [{ state: 'on sale', tickets: 'Match 3-5' }] } as const;
   await render(<Host show={() => <WriteOffFlow id="5.1" />} />, {
     loss: () => (kiosk.calls('execute').length === 0 ? LOSS : { ...LOSS, events: [] }),
@@ -273,10 +273,10 @@ it('one answer puts back on sale all that a loss has left, and says truly how ma
   expect(textOf()).toContain('Back on sale: 115. Kept off sale: 80.');
 });
 
-it('a recovery starts with a quarter of what is left, and holds that back', async () => {
+it('a recovery starts with a quarter of what is left, and freezes that', async () => {
   await render(<Host show={() => <RecoverFlow />} />, { view: makeView({ connection: 'cut_off', events: [makeEvent({ keep: 5 })] }) });
   await save();
-  expect([numbers(), textOf()]).toEqual([['25'], expect.stringContaining('Held back in all: 55. That includes a margin of 30')]);
+  expect([numbers(), textOf()]).toEqual([['25'], expect.stringContaining('Frozen in all: 55. That includes a margin of 30')]);
   await save();
   expect(kiosk.calls('execute')).toEqual([{ op: 'recover', site: 'campus', unseen: [{ event: 'match', n: 25 }] }]);
 });

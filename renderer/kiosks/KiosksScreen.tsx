@@ -206,9 +206,9 @@ function describeChange({ kind, change, isTheft }: MembershipChange): string {
   }
 }
 
-/** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows, and what recoveries have held back. */
+/** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows, and what recoveries have frozen. */
 function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'onFlowChange'>) {
-  if (view.reserves.length + view.heldBack.length === 0) return null;
+  if (view.reserves.length + view.frozen.length === 0) return null;
   const reserves = view.reserves.map((reserve) => withoutUnreportedSales(reserve, view));
   const formatNumbers = (event: string, numbers: string) => `${findName(view.events, event)}: ${messages.result.numbers(numbers)}`;
   const writeOff = (id: string, state: ReserveView['state']) => ({
@@ -240,10 +240,10 @@ function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'o
             action={canWriteOff(view, { id, state }) ? writeOff(id, state) : undefined}
           />
         ))}
-        {view.heldBack.map(({ id, since, state, items }) => (
+        {view.frozen.map(({ id, since, state, items }) => (
           <ListRow
             key={id}
-            title={messages.reserve.heldBack(items.reduce((sum, { n }) => sum + n, 0))}
+            title={messages.reserve.frozen(items.reduce((sum, { n }) => sum + n, 0))}
             detail={describe(
               id,
               since,

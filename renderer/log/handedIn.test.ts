@@ -99,7 +99,7 @@ it('says that unsold numbers go back on sale, also if they first pass to a recov
   const { reserve } = lent as { reserve: string };
   expect(writeOff(reserve, 1)).toMatch(/sold as far as ticket 1\) -> Event match 2-3 back on sale, once .*; Event match 1 out of sale/);
   expect(writeOff(reserve, 0)).toMatch(/\(Event match: none sold\) -> Event match 1 back on sale, once [^;]*$/);
-  expect(writeOff(site.shop.reserves.heldBack.all[0]!.id, 0)).toMatch(/\(Event match: none sold\) -> \d+ tickets back on sale \[/);
+  expect(writeOff(site.shop.reserves.frozen.all[0]!.id, 0)).toMatch(/\(Event match: none sold\) -> \d+ tickets back on sale \[/);
 });
 
 it('finds an entry without commands by its words, and lets no refused change come into force', async () => {

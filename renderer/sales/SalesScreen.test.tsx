@@ -187,6 +187,6 @@ it('asks before it overwrites a payment that a colleague has corrected meanwhile
 });
 
 it('says what a ticket of a lost sale is, and how to pay it back', async () => {
-  await open({ search: { sales: [], next: null, missing: 'heldBack' } });
+  await open({ search: { sales: [], next: null, missing: 'frozen' } });
   expect(textOf()).toMatch(/lost in a recovery.*genuine.*Pay out/);
 });

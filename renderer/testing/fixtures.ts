@@ -62,7 +62,7 @@ export function makeView(fields: Partial<KioskView> = {}): KioskView {
     dependentKiosks: [],
     incidents: [],
     reserves: [],
-    heldBack: [],
+    frozen: [],
     backup: { target: null, isOnOwnDisk: false, lastGoodAt: null, error: null, isRunning: false },
     isUnplugged: false,
     isSlowMotion: false,

@@ -54,7 +54,7 @@ export interface Uncertain {
   readonly changes: readonly UncertainChange[];
   /** The same in English, and all other changes, such as those to shifts. */
   readonly lines: readonly string[];
-  /** How many tickets of each event a restore must hold back to cover these sales. */
+  /** How many tickets of each event a restore must freeze to cover these sales. */
   readonly unseen: readonly { readonly event: string; readonly n: number }[];
 }
 

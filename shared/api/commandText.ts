@@ -389,7 +389,7 @@ function describeWriteOff(
   const [back, waiting, kept] = counts
     ? [count(counts.freed), '', count(counts.heldBack)]
     : [list(freed), list(pick(false)), list(pick(true))];
-  return joinParts(back && texts.backOnSale(back), waiting && texts.backUnlessHeld(waiting), kept && texts.heldBack(kept)) || texts.done;
+  return joinParts(back && texts.backOnSale(back), waiting && texts.backOnceFree(waiting), kept && texts.offSale(kept)) || texts.done;
 }
 
 function describeNotes({ notes }: OfflineSalesReport, site: SiteContext): string {

@@ -33,7 +33,7 @@ export interface LossPlan {
   readonly events: readonly EventLoss[];
   /** The kiosks whose reserves are in question, in ascending order. */
   readonly kiosks: readonly KioskId[];
-  /** Whether numbers are in question that a recovery has held back. */
+  /** Whether numbers are in question that a recovery has frozen. */
   readonly hasRecovery: boolean;
   /** They carry out the answer, in this order. */
   readonly requests: readonly Pick<WriteOffRequest, 'op' | 'reserve' | 'soldUpTo'>[];

@@ -40,9 +40,9 @@ export interface ScannedTicket {
 
 /**
  * Why the log has no sale for a ticket. The sale of a scanned one is `unreported` by its kiosk, or was lost in a recovery. Its number is then
- * still `heldBack`, or `freed`. A typed number proves nothing, so its loss is only `possible`.
+ * still `frozen`, or `freed`. A typed number proves nothing, so its loss is only `possible`.
  */
-export type MissingSale = 'unreported' | 'heldBack' | 'freed' | 'possible';
+export type MissingSale = 'unreported' | 'frozen' | 'freed' | 'possible';
 
 export interface SearchPage {
   readonly sales: readonly SaleView[];

@@ -8,7 +8,7 @@ import type { PackageSpec } from '../domain/events/packageSpec';
 import type { ListView } from '../domain/gate/lists';
 import type { PaymentDetails } from '../domain/money/payment';
 import type { PaymentCorrection } from '../domain/money/shifts';
-import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves/reserves';
+import type { FrozenView, LocalReserveView, ReserveView } from '../domain/reserves/reserves';
 import type { SaleExtras } from '../domain/sales/saleExtras';
 import type { ReplacementView, SoldItem } from '../domain/sales/sales';
 import type { PickedUp } from '../domain/sales/willCall';
@@ -160,8 +160,8 @@ export interface KioskView {
   readonly incidents: readonly IncidentView[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
-  /** What recoveries have held back, oldest first. */
-  readonly heldBack: readonly HeldBackView[];
+  /** What recoveries have frozen, oldest first. */
+  readonly frozen: readonly FrozenView[];
   /** This kiosk's automatic backups. */
   readonly backup: BackupState;
   /** True while the demo simulates an unplugged network cable. */

@@ -1,6 +1,6 @@
 // This file imports no schemas, because the page loads it at start-up.
 
-import type { HeldBackView, ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves/reserves';
+import type { FrozenView, ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves/reserves';
 import { formatClockTime, formatDateTime, NO_SITE, type TimeFormat } from './formatters';
 import { type LocalizedMessage, localized } from './messages';
 import { formatId, formatTicketRanges } from './ticketText';
@@ -67,7 +67,7 @@ export function formatReserve({ id, kiosk, since, state, items, isHandedIn }: Re
 }
 
 /** Formats what a recovery has held back as a line of `show` or `status`. */
-export function formatHeldBack({ id, since, state, items, isHandedIn }: HeldBackView, site: TimeFormat): string {
+export function formatFrozen({ id, since, state, items, isHandedIn }: FrozenView, site: TimeFormat): string {
   const numbers = items
     .map((item) => `${item.n} of ${item.event} (${formatSpan(item)}${item.downward ? ', highest first' : ''})`)
     .join(', ');
@@ -75,6 +75,6 @@ export function formatHeldBack({ id, since, state, items, isHandedIn }: HeldBack
 }
 
 /** Formats the span of held-back numbers, for example "6-30". */
-export function formatSpan({ first, last }: HeldBackView['items'][number]): string {
+export function formatSpan({ first, last }: FrozenView['items'][number]): string {
   return first === last ? String(first) : `${first}-${last}`;
 }

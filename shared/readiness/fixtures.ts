@@ -51,7 +51,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
     events: [],
     warnings: [],
     incidents: [],
-    heldBack: [],
+    frozen: [],
     isLogOutdated: false,
     clockJumpMs: null,
     ...site,

@@ -16,7 +16,7 @@ import {
   warningFinding,
 } from './readyChecks';
 
-export type TroubleName = 'warnings' | 'incidents' | 'heldBack' | 'votes' | 'gate';
+export type TroubleName = 'warnings' | 'incidents' | 'frozen' | 'votes' | 'gate';
 
 /**
  * Returns a check for each kind of warning that this kiosk has, and for whatever else it waits for. `now` is in ms since 1970.
@@ -26,8 +26,8 @@ export function listTroubles(site: SiteFacts, now: number, shown: readonly strin
   const { troubles } = texts.ready;
   const warnings = site.warnings.filter(({ code }) => !shown.includes(findTwinCheck(code) ?? ''));
   const incidentCount = site.incidents.filter(({ needsAttention }) => needsAttention).length;
-  const heldBack = site.events.filter(
-    (event) => !event.cancelled && !isOver(event, now) && site.heldBack.some(({ items }) => items.some((item) => item.event === event.id)),
+  const frozen = site.events.filter(
+    (event) => !event.cancelled && !isOver(event, now) && site.frozen.some(({ items }) => items.some((item) => item.event === event.id)),
   );
   const newcomers = site.kiosks.filter(({ isJoining, awaitedVoters }) => isJoining && awaitedVoters.length > 0);
   const when = (isSo: boolean, name: TroubleName, finding: Finding) => (isSo ? [{ name, ...finding }] : []);
@@ -38,7 +38,7 @@ export function listTroubles(site: SiteFacts, now: number, shown: readonly strin
       return { name: 'warnings', state: 'warning', what: kind.length > 1 ? troubles.more(what, kind.length - 1) : what, remedy: null };
     }),
     ...when(incidentCount > 0, 'incidents', warningFinding(texts.incidents.notice(incidentCount), troubles.incidentsRemedy)),
-    ...when(heldBack.length > 0, 'heldBack', warningFinding(troubles.heldBack(formatNames(heldBack)), texts.ready.reserve.lostRemedy)),
+    ...when(frozen.length > 0, 'frozen', warningFinding(troubles.frozen(formatNames(frozen)), texts.ready.reserve.lostRemedy)),
     ...when(newcomers.length > 0, 'votes', warningFinding(troubles.awaitsVote(formatIds(newcomers)), troubles.awaitsVoteRemedy)),
     ...when(site.isLogOutdated, 'gate', badFinding(troubles.gateWaits, texts.ready.links.behindRemedy)),
     ...when(site.clockJumpMs !== null, 'gate', badFinding(troubles.gateWaits, troubles.clockJumpRemedy)),

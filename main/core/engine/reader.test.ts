@@ -76,9 +76,9 @@ it('code outside the core reaches no mutator, at any depth', () => {
     // @ts-expect-error
     shop.reserves.alarms.push,
     // @ts-expect-error
-    shop.reserves.heldBack.free,
+    shop.reserves.frozen.free,
     // @ts-expect-error
-    shop.reserves.heldBack.all.push,
+    shop.reserves.frozen.all.push,
     // @ts-expect-error
     shop.roster.revoke,
     // @ts-expect-error

@@ -50,7 +50,7 @@ const recoverySchema = z.strictObject({
   /** Goes into the ids and Z numbers from here on, so that they differ from those in the lost entries. */
   tag: logTagSchema,
   members: z.array(memberSchema).length(1),
-  /** Nothing is held back of an event that is not listed, not even the margin for unknown reserves. */
+  /** Nothing is frozen of an event that is not listed, not even the margin for unknown reserves. */
   unseen: unseenSchema.optional(),
   /** The keyring of the recovered kiosk. */
   keys: keyListSchema,

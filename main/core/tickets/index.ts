@@ -1,6 +1,6 @@
 export { type Choices, findChoices } from './choices';
 export { checkResetCode } from './clerks/commands/clerk';
-export type { PoolReader as Pool } from './events/pool';
+export type { PoolReader } from './events/pool';
 export { digestCode } from './gate/codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './gate/commands/admit';
 export { checkListPlan, listUsedNumbers } from './gate/commands/list';
@@ -59,4 +59,4 @@ export type { ShopReader } from './shopReader';
 export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
 export { checkTheftReport, REVOCATION_MESSAGES } from './site/commands/roster';
 export { readUpdates } from './site/commands/update';
-export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './site/signers';
+export { checkSigner, findFrozenReserve, findSignerStanding, toSignerStanding } from './site/signers';

@@ -63,7 +63,7 @@ function show(shop: ShopState, entries: readonly AppliedEntry[]): void {
   for (const messages of Object.values(CATALOGUES))
     for (const command of views.flatMap(({ commands }) => commands))
       for (const describe of [describeLoggedCommand, describeOutcome]) describe(command, { ...site, messages });
-  const state = { ...site, applied: shop.applied, members: [], reserves: [], heldBack: shop.reserves.heldBack.view() };
+  const state = { ...site, applied: shop.applied, members: [], reserves: [], heldBack: shop.reserves.frozen.view() };
   new ShowText({ op: 'show', all: true }, { ok: true, op: 'show', state } as unknown as ShowResponse, site).formatState();
   for (const warning of [...listReserveAlarms(shop, []), ...listMissingReserveWarnings(shop), findLostHoldsWarning(shop) ?? []].flat())
     toEnglish(warning);

@@ -101,7 +101,7 @@ describe('a first import', () => {
     expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, execute))).toContain('3 new, 0 moved, 0 linked, 2 unchanged');
   });
 
-  it('links a game that was typed by hand, and holds back one that may have been', async () => {
+  it('links a game that was typed by hand, and freezes one that may have been', async () => {
     apply({ kind: 'create', event: { ...event('typed', 9), name: 'UCSB v UC San Diego', starts: '2027-09-19T19:00:00-07:00' } });
     apply({ kind: 'create', event: { ...event('opener', 9), name: 'Opening night', starts: '2027-08-27T19:00:00-07:00' } });
     expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, execute))).toMatch(/may be opener.*3 new, 0 moved, 1 linked/s);

@@ -12,7 +12,7 @@ import { formatMissingGates } from '../../../shared/domain/gate/attendance';
 import * as messages from '../../../shared/i18n/en';
 import { formatClockTime, formatMoney, type SiteFormat, type TimeFormat } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
-import { formatHeldBack, formatReserve } from '../../../shared/i18n/reserveText';
+import { formatFrozen, formatReserve } from '../../../shared/i18n/reserveText';
 import { formatId, formatTickets } from '../../../shared/i18n/ticketText';
 import { formatWithheld, groupWithheld } from '../../../shared/i18n/withheldText';
 import { findShownEvent, formatStock, showWords } from '../../../shared/terminal/site/show';
@@ -65,7 +65,7 @@ export class ShowText {
       ...events.flatMap(formatLostHolds),
       ...groupWithheld(events.filter((event) => request.all || event === shownEvent)).map((group) => formatWithheld(group, format)),
       ...(request.all
-        ? [...reserves.map((reserve) => formatReserve(reserve, format)), ...heldBack.map((held) => formatHeldBack(held, format))]
+        ? [...reserves.map((reserve) => formatReserve(reserve, format)), ...heldBack.map((held) => formatFrozen(held, format))]
         : []),
     ];
     return [showWords.formatResponse(response), ...details.map(breakLines)];
@@ -82,7 +82,7 @@ export class ShowText {
     return [...this.closeFold(), ...alarms.map((alarm) => breakLines(`alarm: ${alarm}`))];
   }
 
-  /** Returns the row that has been held back, if there is one. */
+  /** Returns the row that has been frozen, if there is one. */
   private closeFold(): readonly string[] {
     const { fold } = this;
     this.fold = null;

@@ -207,7 +207,7 @@ describe('a hand-in', () => {
     expect(await audit(site)).toMatchObject({ sales: 1, taken: 2_400, returned: 0, givenBack: 0 });
   });
 
-  it('takes its numbers from those that a recovery has held back, and learns of their admissions', async () => {
+  it('takes its numbers from those that a recovery has frozen, and learns of their admissions', async () => {
     const old = new TestLog();
     old.sell(1);
     const recovered = old.fork();
@@ -224,7 +224,7 @@ describe('a hand-in', () => {
       expect(await site.enter(handIn)).toMatchObject({ ok: true, notes: [] });
       expect([site.admit(sale, 2), site.admit(sale, 3)]).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
     }
-    const reserve = recovered.shop.reserves.heldBack.all[0]!.id;
+    const reserve = recovered.shop.reserves.frozen.all[0]!.id;
     recovered.execute({ op: 'write-off', reserve, soldUpTo: [{ event: 'match', upTo: 0 }] });
     expect(recovered.shop.events()[0]).toMatchObject({ sold: 2, remaining: 98 });
   });

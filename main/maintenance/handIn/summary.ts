@@ -142,7 +142,7 @@ async function listOffSale(commands: readonly PlannedCommand[], shop: ShopReader
         (own !== null && shop.admissions.find({ sale: own.row, ticketIndex }) !== null);
       const isReleased = reversed.includes(ticketIndex) && !isUsed;
       if (own === null && !isReleased) resold.add(`${event} ${number}`);
-      if (own !== null && isReleased && shop.reserves.heldBack.findReaching(event, number) === undefined)
+      if (own !== null && isReleased && shop.reserves.frozen.findReaching(event, number) === undefined)
         seats.set(`${event} ${number}`, event);
     }
   });

@@ -87,7 +87,7 @@ it('says how many held tickets are missing, and counts lent tickets towards the 
   expect(await auditReport(office)).toMatch(/note: .* is overbooked: .* by 6;.*11 of 100 sold, 89 left/s);
 });
 
-it('raises the same alarm if a recovery holds back tickets that are held', () => {
+it('raises the same alarm if a recovery freezes tickets that are held', () => {
   const office = new TestBoxOffice();
   hold(office, 90);
   office.apply(recovery([{ event: 'match', n: 5 }]));

@@ -99,8 +99,8 @@ export async function inspectBackup(
     events: result.totals.events
       .filter(({ remaining }) => remaining > 0)
       .map((event) => {
-        const { lent, heldBack, spec } = shop.inventory.get(event.id)!;
-        return { ...event, free: event.capacity - event.sold - lent - heldBack, margin: computeMargin(spec.keep, shop.members.length) };
+        const { lent, offSale, spec } = shop.inventory.get(event.id)!;
+        return { ...event, free: event.capacity - event.sold - lent - offSale, margin: computeMargin(spec.keep, shop.members.length) };
       }),
   };
   return {
@@ -123,7 +123,7 @@ export async function inspectBackup(
 export interface NewSiteOptions {
   /** The new kiosk. `id` defaults to the next number that the site has never used. `name` defaults to "Kiosk N". A site whose kiosks were all on loopback ignores `host`. */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
-  /** Maps each event id to how many tickets may have been sold after the backup. Of the other events, only what may have happened is held back. */
+  /** Maps each event id to how many tickets may have been sold after the backup. Of the other events, only what may have happened is frozen. */
   readonly unseen: ReadonlyMap<string, number>;
   /** The offline work in the backups of other kiosks, from `compareWithOtherBackups`. */
   readonly otherWork?: readonly OtherWork[] | undefined;

@@ -29,7 +29,7 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'offlineSca
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
-  /** How many tickets of each event the restore has held back. That includes a margin for the reserves that the backup does not know. */
+  /** How many tickets of each event the restore has frozen. That includes a margin for the reserves that the backup does not know. */
   readonly heldBack: readonly { readonly event: string; readonly n: number }[];
   /** The names of the guest lists. No backup has their keys, so each must be imported again. */
   readonly listsWithoutKey: readonly string[];
@@ -80,7 +80,7 @@ interface WriteDataFolderOptions {
 
 /**
  * Writes a data folder with the restored history and a snapshot of its state. It also appends a recovery entry, which makes a new
- * incarnation of this kiosk the only member. The numbers of sales that may have happened are held back, beside those that are `unseen`.
+ * incarnation of this kiosk the only member. The numbers of sales that may have happened are frozen, beside those that are `unseen`.
  * @throws StorageError
  */
 export async function writeDataFolder({
@@ -122,8 +122,8 @@ export async function writeDataFolder({
     const slot = shop.applied + 1;
     const generation = (shop.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const countHeldBack = () => shop.events().map(({ id, heldBack = 0 }) => ({ event: id, n: heldBack }));
-    const heldBackBefore = countHeldBack();
+    const countOffSale = () => shop.events().map(({ id, heldBack = 0 }) => ({ event: id, n: heldBack }));
+    const offSaleBefore = countOffSale();
     const unseen = new Map(unseenByOperator);
     for (const { event, n } of audit.uncertain?.unseen ?? []) unseen.set(event, Math.min(MAX_CAPACITY, n + (unseen.get(event) ?? 0)));
     const value: Recovery = {
@@ -143,8 +143,8 @@ export async function writeDataFolder({
       batch.push({ slot: shop.applied, ballot, value: entryValue, results, hash: shop.hash });
     };
     apply(value);
-    const heldBack = countHeldBack()
-      .map(({ event, n }, index) => ({ event, n: n - heldBackBefore[index]!.n }))
+    const heldBack = countOffSale()
+      .map(({ event, n }, index) => ({ event, n: n - offSaleBefore[index]!.n }))
       .filter(({ n }) => n > 0);
     // Import the offline work after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.

@@ -133,7 +133,7 @@ it('the site retires only the key that a machine proves, keeps its majority, and
   expect(await site.firstEvent(1)).toMatchObject({ sold: 1 });
 });
 
-it.each([false, true])('held-back tickets count as unsold only if no voter has lost its data (%s)', async (losesData) => {
+it.each([false, true])('frozen tickets count as unsold only if no voter has lost its data (%s)', async (losesData) => {
   const site = await LiveSite.create({ events: ['match=200:1200'], kiosks: 3 });
   await site.editSite((file) => ({
     ...file,

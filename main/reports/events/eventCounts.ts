@@ -4,7 +4,7 @@ import {
   encodeTicketId,
   identifySoldTicket,
   listArrivals,
-  type Pool,
+  type PoolReader,
   type RecordedScan,
   type Sale,
   type ShopReader,
@@ -61,7 +61,7 @@ export class EventCounts {
 
   constructor(
     readonly shop: ShopReader,
-    readonly pool: Pool,
+    readonly pool: PoolReader,
     /** The event's index in `Inventory.pools`. */
     readonly event: number,
   ) {}

@@ -3,7 +3,7 @@ import type { ReportQuery } from '../../../shared/api/reports';
 import type { KioskId } from '../../../shared/ballot';
 import { isOver } from '../../../shared/domain/events/eventTimes';
 import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/gate/attendance';
-import { listArrivals, type Pool, type RecordedScan, type ShopReader } from '../../core/tickets';
+import { listArrivals, type PoolReader, type RecordedScan, type ShopReader } from '../../core/tickets';
 import { SerialQueue } from '../../lib/serialQueue';
 import { type Advance, runTask } from '../../lib/tasks';
 import { type DayCounts, EventCounts } from '../events/eventCounts';
@@ -34,7 +34,7 @@ export interface AnonymousScan extends Pick<RecordedScan, 'action' | 'at' | 'kio
  */
 export class AttendanceTotals {
   /** The events that were asked for. A state that a snapshot has replaced takes its counts along. */
-  private readonly events = new WeakMap<Pool, EventCounts>();
+  private readonly events = new WeakMap<PoolReader, EventCounts>();
   private readonly queue = new SerialQueue();
 
   constructor(private readonly deps: AttendanceDeps) {}
@@ -53,7 +53,7 @@ export class AttendanceTotals {
    * @param alsoEvents the ids of events to include whatever their date
    */
   ofPeriod(query: ReportQuery, alsoEvents: readonly string[] = []): Promise<Attendance[]> {
-    const isDue = ({ spec }: Pool) =>
+    const isDue = ({ spec }: PoolReader) =>
       alsoEvents.includes(spec.id) || isInPeriod(spec.starts === undefined ? 0 : Date.parse(spec.starts), query);
     return this.count(
       (pool, shop) => isSelected(pool, query) && (isDue(pool) || mayHaveScansIn(pool, shop, query)),
@@ -87,7 +87,7 @@ export class AttendanceTotals {
   }
 
   /** Brings the wanted events up to date, and reads them while they are. */
-  private count<T>(isWanted: (pool: Pool, shop: ShopReader) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
+  private count<T>(isWanted: (pool: PoolReader, shop: ShopReader) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
     const listWanted = (shop = this.deps.shop()) =>
       shop.inventory.pools.flatMap((pool, event) => {
         if (!isWanted(pool, shop)) return [];
@@ -165,7 +165,7 @@ async function countRows(events: readonly EventCounts[], advance: Advance): Prom
   }
 }
 
-export function toReportedEvent({ spec: { id, name, starts, allDay }, isPostponed, isCancelled }: Pool): ReportedEvent {
+export function toReportedEvent({ spec: { id, name, starts, allDay }, isPostponed, isCancelled }: PoolReader): ReportedEvent {
   return {
     event: id,
     name,
@@ -194,7 +194,7 @@ function readAnonymousScan(counts: EventCounts, row: number): AnonymousScan {
   return { action, at, kiosk, clerk, ...(manual && { manual }), event, guest, isOffline: knownSlot !== null, isConflict };
 }
 
-function isSelected(pool: Pool, { event }: ReportQuery): boolean {
+function isSelected(pool: PoolReader, { event }: ReportQuery): boolean {
   return event === undefined || pool.spec.id === event;
 }
 
@@ -202,7 +202,7 @@ function isInPeriod(at: number, { from = 0, to = Number.POSITIVE_INFINITY }: Rep
   return at >= from && at < to;
 }
 
-function mayHaveScansIn({ spec }: Pool, { scans }: ShopReader, { from, to }: ReportQuery): boolean {
+function mayHaveScansIn({ spec }: PoolReader, { scans }: ShopReader, { from, to }: ReportQuery): boolean {
   return scans.rowIndex.mayHave({ event: spec.id, from, to });
 }
 

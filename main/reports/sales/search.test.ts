@@ -90,7 +90,7 @@ describe('words of a row', () => {
 });
 
 it('says why a genuine ticket has no sale', async () => {
-  // Kiosk 1's reserve has 1-10, and 11-35 are held back.
+  // Kiosk 1's reserve has 1-10, and 11-35 are frozen.
   const office = new TestBoxOffice();
   office.apply(recovery([{ event: 'match', n: 5 }]));
   office.execute(buy('here', '1 match'));
@@ -99,7 +99,7 @@ it('says why a genuine ticket has no sale', async () => {
     text in tickets
       ? ({ ok: true, sale: tickets[text]![0], event: 'match', number: tickets[text]![1], secret: 0 } as const)
       : ({ ok: false, why: text === '@freed' ? localized('sale_lost', '9.2', 50) : localized('code_forged') } as const);
-  const expected = { '@lost': 'heldBack', '@offline': 'unreported', '@freed': 'freed', '9-1': 'possible', '12': 'possible' };
+  const expected = { '@lost': 'frozen', '@offline': 'unreported', '@freed': 'freed', '9-1': 'possible', '12': 'possible' };
   for (const [text, missing] of [...Object.entries(expected), ['@here'], ['@forged'], ['50'], ['Ann']])
     expect((await searchSales({ text, kiosk: 9, limit: 9 }, { shop: () => office.shop, readCode })).missing, text).toBe(missing);
 });

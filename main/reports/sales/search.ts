@@ -5,7 +5,7 @@ import type { CodeCheckResult } from '../../../shared/domain/gate/codes';
 import { saleIdSchema } from '../../../shared/domain/ids';
 import { dropNumberLabel } from '../../../shared/domain/sales/search';
 import { parseId } from '../../../shared/i18n/ticketText';
-import { deriveReserveId, findHeldBackReserve, formatSaleId, type Sale, SaleMatcher, type ShopReader } from '../../core/tickets';
+import { deriveReserveId, findFrozenReserve, formatSaleId, type Sale, SaleMatcher, type ShopReader } from '../../core/tickets';
 import { computeTotal } from '../../core/tickets/sales/sales';
 import { LastResultCache } from '../lastResult';
 import { type SaleText, type ShownSale, searchOwnText, searchTicket, searchWholeText, TICKET_NUMBER_PATTERN } from './saleText';
@@ -42,12 +42,12 @@ function explainMissingSale(text: string, { shop: currentShop, readCode, listUnr
   const shop = currentShop();
   if (listUnreportedSales?.().some((sale) => hasId(sale, text, readCode) || searchOwnText(text, undefined).matches(sale))) return null;
   if (TICKET_NUMBER_PATTERN.test(text))
-    return shop.inventory.ids.some((event) => shop.reserves.findHeldBack(event, Number(text))) ? 'possible' : null;
+    return shop.inventory.ids.some((event) => shop.reserves.findFrozen(event, Number(text))) ? 'possible' : null;
   const id = saleIdSchema.safeParse(parseId(text)).data;
   if (id !== undefined) return shop.sales.find(id) === null && shop.logTags.isLost(id) ? 'possible' : null;
   const code = readCode(text);
   if (!code.ok) return code.why.code === 'sale_lost' ? 'freed' : null;
-  if (findHeldBackReserve(shop, code) !== undefined) return 'heldBack';
+  if (findFrozenReserve(shop, code) !== undefined) return 'frozen';
   return shop.reserves.findByTicket(code.event, code.number)?.id === deriveReserveId(code.sale) ? 'unreported' : null;
 }
 

@@ -4,7 +4,7 @@ import { normalizeForSearch, prepareSearch, type Spellings, spellRow } from '../
 import { toHoldRow, type WillCallPage, type WillCallSale } from '../../../shared/domain/sales/willCall';
 import { formatId } from '../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../core/engine';
-import { findPickedUp, formatSaleId, type Pool, type Sale, type ShopReader } from '../../core/tickets';
+import { findPickedUp, formatSaleId, type PoolReader, type Sale, type ShopReader } from '../../core/tickets';
 
 export type WillCallDeps = Pick<EngineReader, 'shop' | 'siteTime' | 'ledger'>;
 
@@ -15,7 +15,7 @@ interface EventNames {
 }
 
 /** An event's names are read when it is first searched, so past seasons cost nothing. A new state, as after a snapshot, starts again. */
-const namesByState = new WeakMap<ShopReader, Map<Pool, EventNames>>();
+const namesByState = new WeakMap<ShopReader, Map<PoolReader, EventNames>>();
 
 /**
  * Finds the sales that were kept for pick-up by their name, host or number, whether they wait or not. It needs no network: it goes by the
@@ -25,7 +25,7 @@ export function searchWillCall({ text, events, limit }: WillCallQuery, deps: Wil
   const { shop, siteTime } = deps;
   const pools = events?.flatMap((id) => shop.inventory.get(id) ?? []) ?? listComingPools(shop, siteTime);
   const { words, matches } = prepareSearch(text);
-  const search = (listWords: (pool: Pool) => typeof words): WillCallPage => {
+  const search = (listWords: (pool: PoolReader) => typeof words): WillCallPage => {
     const sales: WillCallSale[] = [];
     for (const pool of new Set(pools)) {
       const wanted = listWords(pool);
@@ -39,10 +39,10 @@ export function searchWillCall({ text, events, limit }: WillCallQuery, deps: Wil
     return { sales, hasMore: false };
   };
   const page = search(() => words);
-  const hasHold = ({ holds }: Pool) => holds.all.some((hold) => matches(spellRow(toHoldRow(hold))));
+  const hasHold = ({ holds }: PoolReader) => holds.all.some((hold) => matches(spellRow(toHoldRow(hold))));
   // Whoever has chosen the events, as a gate has, looks for a person.
   if (page.sales.length > 0 || events !== undefined || pools.some(hasHold)) return page;
-  const listOtherWords = ({ spec }: Pool) => {
+  const listOtherWords = ({ spec }: PoolReader) => {
     const event = spellRow({ texts: [spec.name] });
     return words.filter((word) => !word.isIn(event));
   };
@@ -50,15 +50,15 @@ export function searchWillCall({ text, events, limit }: WillCallQuery, deps: Wil
 }
 
 /** A cancelled event stays until it would have ended, because its guests may still come to the window. */
-export function listComingPools({ inventory }: ShopReader, now: number): readonly Pool[] {
+export function listComingPools({ inventory }: ShopReader, now: number): readonly PoolReader[] {
   const events = inventory.pools.map((pool) => ({ ...pool.spec, ...(pool.isPostponed && { postponed: true as const }), pool }));
   const coming = events.filter((event) => event.pool.isOnSale || !isOver(event, now));
   return sortByDate(coming, now).map(({ pool }) => pool);
 }
 
-function listNames(shop: ShopReader, pool: Pool): EventNames['entries'] {
+function listNames(shop: ShopReader, pool: PoolReader): EventNames['entries'] {
   const { sales } = shop;
-  const byPool = namesByState.get(shop) ?? new Map<Pool, EventNames>();
+  const byPool = namesByState.get(shop) ?? new Map<PoolReader, EventNames>();
   const names = byPool.get(pool) ?? { entries: [], nextRow: sales.first };
   namesByState.set(shop, byPool.set(pool, names));
   const { entries } = names;
@@ -81,7 +81,7 @@ function toEntry(sale: Sale): EventNames['entries'][number] {
 }
 
 /** Returns null if the sale has no valid ticket for this pool, or is listed under another of the `searched` ones. */
-function describeSale(sale: Sale, pool: Pool, searched: readonly Pool[], { ledger }: WillCallDeps): WillCallSale | null {
+function describeSale(sale: Sale, pool: PoolReader, searched: readonly PoolReader[], { ledger }: WillCallDeps): WillCallSale | null {
   const ticketPools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
   const validPools = new Set(ticketPools.filter((_, index) => !sale.returned[index]));
   const candidates = searched.filter((other) => validPools.has(other));

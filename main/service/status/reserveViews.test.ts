@@ -15,7 +15,7 @@ import {
 import { TestBoxOffice } from '../../core/tickets/testing/office';
 import type { Driver } from '../../io/driver/driver';
 import { member } from '../../paxos/fixtures';
-import { formatSuccessionId, listHeldBack, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
+import { formatSuccessionId, listFrozen, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 
 const alarmCodes = ({ shop }: TestBoxOffice) => listReserveAlarms(shop, []).map(({ code }) => code);
 
@@ -52,10 +52,10 @@ function handIn(office: TestBoxOffice, ...kiosks: number[]): void {
   }
 }
 
-describe('held-back tickets count as unsold', () => {
+describe('frozen tickets count as unsold', () => {
   const recoverAtTwo = (office: TestBoxOffice, ...keys: KeyRecord[]) =>
     office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)], keys });
-  const isHandedIn = ({ shop }: TestBoxOffice) => listHeldBack(shop)[0]!.isHandedIn === true;
+  const isHandedIn = ({ shop }: TestBoxOffice) => listFrozen(shop)[0]!.isHandedIn === true;
   function openOffice(): TestBoxOffice {
     const office = new TestBoxOffice([1, 2, 3].map((kiosk) => fakeKey(kiosk).enrolment));
     office.setMembers(1, 2, 3);

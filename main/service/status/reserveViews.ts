@@ -2,7 +2,7 @@ import type { SaleView } from '../../../shared/api/service';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import { MAX_RESERVE_TOTAL } from '../../../shared/constants';
 import { isOver } from '../../../shared/domain/events/eventTimes';
-import type { HeldBackView, ReconciliationNote, Reserve, ReserveView } from '../../../shared/domain/reserves/reserves';
+import type { FrozenView, ReconciliationNote, Reserve, ReserveView } from '../../../shared/domain/reserves/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
 import { countInRanges, groupWithheld } from '../../../shared/i18n/withheldText';
@@ -28,10 +28,10 @@ function hasHandedIn(shop: ShopReader, kiosk: KioskId): boolean {
   return result?.ok === true && result.op === 'enrol';
 }
 
-/** Returns what recoveries have held back, oldest first. The entries that a later recovery has lost may have written that off, and sold it. */
-export function listHeldBack(shop: ShopReader): readonly HeldBackView[] {
+/** Returns what recoveries have frozen, oldest first. The entries that a later recovery has lost may have written that off, and sold it. */
+export function listFrozen(shop: ShopReader): readonly FrozenView[] {
   const areHandedIn = (voters: KioskId[]) => voters.length > 0 && voters.every((kiosk) => hasHandedIn(shop, kiosk));
-  return shop.reserves.heldBack.view().map((view) => {
+  return shop.reserves.frozen.view().map((view) => {
     const recoveries = shop.memberships.filter(({ kind, slot }) => kind === 'recovery' && slot >= parseSaleSlot(view.id));
     return recoveries.every(({ slot }) => areHandedIn(listFormerVoters(shop, slot))) ? { ...view, isHandedIn: true } : view;
   });

@@ -29,7 +29,7 @@ import { findClockWarning } from './clockWarning';
 import { FaultFilter } from './faults';
 import type { Incidents } from './incidents';
 import { listLeftovers } from './leftovers';
-import { findLostHoldsWarning, listHeldBack, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
+import { findLostHoldsWarning, listFrozen, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { listComingTimes, TimeZoneRules } from './timeZoneRules';
 import { buildClusterView, listFaults } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
@@ -255,7 +255,7 @@ export class Status {
       dependentKiosks: listDependentKiosks(cluster, engine.shop.shifts.openShifts),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
-      heldBack: listHeldBack(engine.shop),
+      frozen: listFrozen(engine.shop),
       reserve: this.requests.oldLedgers.addToView(engine.viewReserve()),
       backup: this.deps.backups.state,
       isUnplugged: links.unplugged === 'all' || links.unplugged.length > 0,

@@ -239,7 +239,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells a number again that another log has refunded',
-    patches: [patch(HAND_IN, 'state.reserves.heldBack.add(pool.spec.id, number)', '')],
+    patches: [patch(HAND_IN, 'state.reserves.frozen.add(pool.spec.id, number)', '')],
     scenario: (scenarios) => scenarios.handInRefunds(),
     caughtBy: /buy should succeed/,
   },

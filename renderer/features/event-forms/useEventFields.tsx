@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Unseen } from '../../../shared/commands/site/recover';
 import { MAX_CAPACITY } from '../../../shared/constants';
-import { countHeldBack, suggestUnseenCount, type UnsoldStock } from '../../../shared/domain/reserves/unseen';
+import { countFrozen, suggestUnseenCount, type UnsoldStock } from '../../../shared/domain/reserves/unseen';
 import { messages } from '../../messages';
 import { TextField } from '../../ui/fields';
 import { formatNumber } from '../../ui/format';
@@ -38,10 +38,10 @@ export function toUnseenField({ id, name }: { readonly id: string; readonly name
   return { event: id, label: messages.flows.recover.unseen(name, formatNumber(remaining)), initial: suggestUnseenCount(remaining) };
 }
 
-/** Says how many tickets a recovery or a restore will hold back for these estimates, margins included. */
-export function HeldBackTotal({ unseen, findStock }: { unseen: Unseen | null; findStock: (event: string) => UnsoldStock }) {
+/** Says how many tickets a recovery or a restore will freeze for these estimates, margins included. */
+export function FrozenTotal({ unseen, findStock }: { unseen: Unseen | null; findStock: (event: string) => UnsoldStock }) {
   if (!unseen?.length) return null;
-  const total = unseen.reduce((sum, { event, n }) => sum + countHeldBack(findStock(event), n), 0);
+  const total = unseen.reduce((sum, { event, n }) => sum + countFrozen(findStock(event), n), 0);
   const estimated = unseen.reduce((sum, { event, n }) => sum + Math.min(findStock(event).free, n), 0);
   const texts = messages.flows.recover;
   return (

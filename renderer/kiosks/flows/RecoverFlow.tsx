@@ -6,7 +6,7 @@ import { countUnsold } from '../../../shared/domain/events/holds';
 import { computeMargin, type UnsoldStock } from '../../../shared/domain/reserves/unseen';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
-import { HeldBackTotal, toUnseenField, useEventFields } from '../../features/event-forms/useEventFields';
+import { FrozenTotal, toUnseenField, useEventFields } from '../../features/event-forms/useEventFields';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { refusalError } from '../../ui/errors';
@@ -74,24 +74,24 @@ export function RecoverFlow() {
     >
       <p>{texts.unseenHint}</p>
       {fields}
-      <HeldBackTotal unseen={numbers} findStock={(event) => findStock(view, event)} />
+      <FrozenTotal unseen={numbers} findStock={(event) => findStock(view, event)} />
     </FlowDialog>
   );
 }
 
 function NextSteps() {
   const { view, onFlowChange } = useFlow();
-  const { events, reserves, heldBack } = view;
+  const { events, reserves, frozen } = view;
   const texts = messages.flows.recover;
   const withQuotas = events.filter(({ open, categories }) => open && categories.some(({ left }) => left !== undefined));
   return (
     <FlowDialog isDone focusClose action={{ label: messages.kiosks.add, run: () => onFlowChange({ kind: 'add' }) }}>
       <Success text={texts.done} />
-      {heldBack.length > 0 && <p>{texts.gates}</p>}
+      {frozen.length > 0 && <p>{texts.gates}</p>}
       <ol className="flow-list">
         {withQuotas.length > 0 && <li>{texts.quotas(withQuotas.map(({ name }) => name).join(', '))}</li>}
         <li>{texts.others}</li>
-        {(heldBack.length > 0 || reserves.some(({ state }) => state === 'lost')) && <li>{texts.reserves}</li>}
+        {(frozen.length > 0 || reserves.some(({ state }) => state === 'lost')) && <li>{texts.reserves}</li>}
         <li>{texts.addKiosks}</li>
       </ol>
     </FlowDialog>

@@ -22,14 +22,14 @@ function findAnswer({ event, admitted, isHandedIn }: EventLoss, given: ReadonlyM
 
 /**
  * Asks for each event whether tickets may have been sold unseen. If none were, it puts that event's part of all lost reserves, and of what
- * recoveries have held back, on sale. If a lost kiosk's data are on a drive, the manager can import them first.
+ * recoveries have frozen, on sale. If a lost kiosk's data are on a drive, the manager can import them first.
  * @param id the reserve from which the manager has come
  */
 export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;
   // The reserve's state changes while the answer is carried out.
-  const [isCorrection] = useState([...view.reserves, ...view.heldBack].some((other) => other.id === id && other.state === 'written_off'));
+  const [isCorrection] = useState([...view.reserves, ...view.frozen].some((other) => other.id === id && other.state === 'written_off'));
   const [confirmed, setConfirmed] = useState<string | null>(null);
   const [imported, setImported] = useState<ReactNode>(null);
   const [running, setRunning] = useState<LossPlan | null>(null);

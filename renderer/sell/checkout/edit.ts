@@ -71,7 +71,7 @@ export function forNextCustomer(state: Checkout): Checkout {
   return { ...withDraft(state, EMPTY_DRAFT), selection };
 }
 
-/** Puts a refused or cancelled order back into the cart, and selects the line that is short. A cart that has begun is set aside. */
+/** Puts a refused or cancelled order back into the cart, and selects the line that is short. A cart that has begun is put away. */
 export function returnOrder(state: Checkout): Checkout {
   const { sale, draft } = state;
   if (sale.kind !== 'refused' && sale.kind !== 'cancelled') return state;

@@ -104,7 +104,7 @@ export const event = {
   // Making tickets valid again undoes scans, so it needs the same permission as undoing another clerk's scan.
   permission: ({ action }: EventRequest) => (action.kind === 'revalidate' ? 'clerks' : 'events'),
   refusalPhrase: 'changed',
-  getMinVersion: ({ realigns }: EventCommand) => (realigns ? FEATURES.realigning : 1),
+  getMinVersion: ({ realigns }: EventCommand) => (realigns ? FEATURES.eventFollowUps : 1),
   requestSchema,
   commandSchema,
   response: declareResponse<ResponseTo<EventResult>>(),

@@ -24,7 +24,7 @@ export interface RecoverResponse {
   readonly generation: number;
   /** The other members, which the recovery has removed. The operator must stop any that are still running. */
   readonly away: readonly KioskId[];
-  /** How many tickets it has held back in all, with the margin for unknown reserves. It is absent if there are none. */
+  /** How many tickets it has frozen in all, with the margin for unknown reserves. It is absent if there are none. */
   readonly heldBack?: Unseen;
 }
 

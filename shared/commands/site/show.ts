@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../../ballot';
 import type { EventState } from '../../domain/events/events';
 import type { PackageSpec } from '../../domain/events/packageSpec';
 import type { MissingGates } from '../../domain/gate/attendance';
-import type { HeldBackView, ReserveView } from '../../domain/reserves/reserves';
+import type { FrozenView, ReserveView } from '../../domain/reserves/reserves';
 import { nameIdSchema } from '../../domain/site/site';
 import { type CommandDefinition, declareResponse } from '../definition';
 import { countSchema } from '../fields.format';
@@ -50,8 +50,8 @@ export interface ShowSummary extends MissingGates, Partial<DataAge> {
     readonly timeZone: string;
     /** The reserves that are lent to kiosks. Omitted if there are none. */
     readonly reserves?: readonly ReserveView[];
-    /** What recoveries have held back. Omitted if there is nothing. */
-    readonly heldBack?: readonly HeldBackView[];
+    /** What recoveries have frozen. Omitted if there is nothing. */
+    readonly heldBack?: readonly FrozenView[];
     /** Messages about problems with reserves or offline sales. Omitted if there are none. */
     readonly alarms?: readonly string[];
   };

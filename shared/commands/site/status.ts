@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Incarnation, KioskId, Slot } from '../../ballot';
-import type { HeldBackView, LocalReserveView, ReserveView } from '../../domain/reserves/reserves';
+import type { FrozenView, LocalReserveView, ReserveView } from '../../domain/reserves/reserves';
 import type { Check } from '../../domain/site/findings';
 import type { IncidentView } from '../../domain/site/incidents';
 import type { Remedy } from '../../domain/site/remedy';
@@ -58,8 +58,8 @@ export interface StatusResponse {
   readonly incidents?: readonly (IncidentView & { readonly text: string })[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
-  /** What recoveries have held back; absent if there is nothing. */
-  readonly heldBack?: readonly HeldBackView[];
+  /** What recoveries have frozen; absent if there is nothing. */
+  readonly heldBack?: readonly FrozenView[];
   /** The numbers in doubt, and why; absent if there are none. */
   readonly withheld?: readonly WithheldGroup[];
   /** The state of this kiosk's own reserve. It is absent if the kiosk has never asked for a reserve or worked offline. */

@@ -6,7 +6,7 @@ import { type CategorySpec, type EventSpec, isoTimeSchema } from '../site/site';
 
 export const customerNameSchema = z.string().trim().min(1).max(CUSTOMER_NAME_LENGTH_MAX);
 
-/** A hold: tickets set aside for a customer. They get their ticket numbers only when they are sold. */
+/** A hold: tickets that are kept for a customer. They get their ticket numbers only when they are sold. */
 export const holdSchema = z.strictObject({
   /** The hold's id, such as 12.1. Like a sale id, it consists of the command's log slot and its position in that slot's batch. */
   id: saleIdSchema,

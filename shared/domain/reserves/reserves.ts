@@ -36,8 +36,8 @@ export type Reserve = z.infer<typeof reserveSchema>;
 /** Ticket numbers in a row: the first, and how many they are. */
 const rangeSchema = z.tuple([z.int().min(1), z.int().min(0)]).readonly();
 
-/** The ticket numbers that one recovery has held back, because the lost part of the log may have sold them. See docs/reserves.md. */
-const heldBackReserveSchema = z.strictObject({
+/** The ticket numbers that one recovery has frozen, because the lost part of the log may have sold them. See docs/reserves.md. */
+const frozenReserveSchema = z.strictObject({
   /** It is named after the recovery's slot. */
   id: reserveIdSchema,
   /** The kiosks that the recovery has left behind. Their signatures count for these numbers. */
@@ -50,7 +50,7 @@ const heldBackReserveSchema = z.strictObject({
       event: nameIdSchema,
       /** Whether the old log sold the highest free number first. */
       downward: z.boolean(),
-      /** The lowest number that was held back. */
+      /** The lowest number that was frozen. */
       first: z.int().min(1),
       /** The numbers whose sales have not reached the log, in ascending order. */
       ranges: z.array(rangeSchema),
@@ -64,7 +64,7 @@ const heldBackReserveSchema = z.strictObject({
     }),
   ),
 });
-export type HeldBackReserve = z.infer<typeof heldBackReserveSchema>;
+export type FrozenReserve = z.infer<typeof frozenReserveSchema>;
 
 /** What has been printed for a sale. Both arrays have one element per ticket, in the order of the sale's items. */
 export interface SalePrintState {
@@ -174,8 +174,8 @@ export type ReconciliationNote = z.infer<typeof reconciliationNoteSchema>;
 export const reservesSchema = z.strictObject({
   /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
-  /** What each recovery has held back, oldest first. */
-  heldBack: z.array(heldBackReserveSchema),
+  /** What each recovery has frozen, oldest first. */
+  heldBack: z.array(frozenReserveSchema),
   /**
    * One record per kiosk that has borrowed tickets. `newest` is the id of its newest reserve, which might already be settled. A kiosk that
    * is being removed gets no new reserves until the log time `leavingUntil`.
@@ -207,8 +207,8 @@ export interface ReserveView {
   readonly items: readonly TicketNumbers[];
 }
 
-/** The numbers that a recovery has held back, as displayed by `show`, `status` and the window. */
-export interface HeldBackView extends Pick<HeldBackReserve, 'id' | 'since' | 'state'> {
+/** The numbers that a recovery has frozen, as displayed by `show`, `status` and the window. */
+export interface FrozenView extends Pick<FrozenReserve, 'id' | 'since' | 'state'> {
   /** Set if every other kiosk from before the recovery has handed in, even a stolen one; see `ReserveView`. */
   readonly isHandedIn?: true;
   /** For each event, `n` numbers from `first` to `last`, with any gaps. If `downward` is true, the old log sold `last` first. */

@@ -8,8 +8,8 @@ export const FEATURES = {
   /** `recount` corrects the count of a closed shift. */
   recounts: 3,
 
-  /** A change of an event can set `realigns`. */
-  realigning: 4,
+  /** Holds follow an event to an earlier start, and a revalidated event frees the places of removed codes. */
+  eventFollowUps: 4,
   /** A package sells a price that has the same name but another id. Before, only the id counts. */
   namesakes: 4,
   /** An undo restores the hold that the sale came from, and a refund can say that the payment failed. */

@@ -406,7 +406,7 @@ export const errors: Catalogue['errors'] = {
     `der Abbruch von ${id} ist gespeichert; er gilt, sobald eine Mehrheit erreichbar ist. Bis dahin kann der Verkauf noch gebucht werden`,
   cancels_itself: () => 'eine Anfrage kann sich nicht selbst abbrechen; eine andere Kennung verwenden',
   sale_lost: (sale, number) =>
-    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen: Sie importiert die alten Kioske; hilft das nicht, verkauft sie neu, ohne zu kassieren`,
+    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht eingefroren, wird also vielleicht erneut verkauft; bitte die Leitung rufen: Sie importiert die alten Kioske; hilft das nicht, verkauft sie neu, ohne zu kassieren`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
   ticket_replaced: (number, sale) => `Ticket ${number} von Verkauf ${sale} wurde ersetzt, und dieser Code gilt nicht mehr; kein Einlass`,
   used_replace: (number, kiosk) =>

@@ -52,7 +52,7 @@ export const events: Catalogue['events'] = {
   openLabel: (name) => `${name} öffnen`,
   stocks: { low: 'Fast ausverkauft', sold_out: 'Ausverkauft' },
   sold: (n) => `${n} verkauft`,
-  heldBack: (n) => `${n} gesperrt`,
+  offSale: (n) => `${n} gesperrt`,
   left: (n) => `${n} übrig`,
   times: { starts: 'Beginn', ends: 'Ende', salesEnd: 'Verkauf bis' },
   tba: 'Zeit offen',
@@ -74,9 +74,9 @@ export const events: Catalogue['events'] = {
     cancelled: 'Abgesagt',
   },
   capacity: 'Tickets insgesamt',
-  capacityHint: (sold, held, listed, heldBack) => {
-    const others = [held && `${held} reserviert`, listed && `${listed} für Listen`, heldBack && `${heldBack} gesperrt`].filter(Boolean);
-    return `${[`${formatTicketCount(sold)} verkauft`, ...others].join(', ')}, daher sind mindestens ${sold + held + listed + heldBack} nötig.`;
+  capacityHint: (sold, held, listed, offSale) => {
+    const others = [held && `${held} reserviert`, listed && `${listed} für Listen`, offSale && `${offSale} gesperrt`].filter(Boolean);
+    return `${[`${formatTicketCount(sold)} verkauft`, ...others].join(', ')}, daher sind mindestens ${sold + held + listed + offSale} nötig.`;
   },
   reentry: 'Wiedereinlass erlauben',
   categories: (currency) => `Preise in ${currency}`,

@@ -220,12 +220,12 @@ export const flows: Catalogue['flows'] = {
     otherKioskAhead: (kiosk) => `${kiosk} kennt vielleicht mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
     notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
     unseenHint:
-      'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? Zählen Sie Freikarten und wieder erstattete Tickets mit. So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später freigeben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
+      'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? Zählen Sie Freikarten und wieder erstattete Tickets mit. So viele werden eingefroren und nicht verkauft. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später freigeben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
     unseen: (event, left) => `${event}: vielleicht verkaufte Tickets, von ${left} übrigen`,
-    total: (n) => `Insgesamt gesperrt: ${n}.`,
+    total: (n) => `Insgesamt eingefroren: ${n}.`,
     margin: (n) => `Darin ist ein Zuschlag von ${n} für Vorräte enthalten, die sich die verlorenen Kioske geholt haben können.`,
     confirm: 'Wiederherstellen',
-    done: 'Der Standort ist wiederhergestellt. Dieser Kiosk verkauft alle Tickets, die nicht gesperrt sind.',
+    done: 'Der Standort ist wiederhergestellt. Dieser Kiosk verkauft alle Tickets, die nicht eingefroren sind.',
     quotas: (events) =>
       `Senken Sie unter „Programm“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
     reserves: 'Sobald die verlorenen Verkäufe übergeben sind oder es sicher keine gab, geben Sie die übrigen Tickets unter „Kioske“ frei.',
@@ -233,7 +233,7 @@ export const flows: Catalogue['flows'] = {
     others:
       'Taucht einer der anderen Kioske wieder auf, wählen Sie dort „Neu anfangen“. Er übergibt dann seine Verkäufe und Änderungen, außer er ist als gestohlen eingetragen.',
     gates:
-      'Der Eingang nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind, weist aber die ab, die ein als gestohlen eingetragener Kiosk gedruckt hat.',
+      'Der Eingang nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern eingefroren sind, weist aber die ab, die ein als gestohlen eingetragener Kiosk gedruckt hat.',
   },
 
   restore: {

@@ -98,7 +98,7 @@ export const assistant: Catalogue['assistant'] = {
   trusted: 'Diese Daten stammen von meinem eigenen Kiosk',
   unseenTitle: 'Seit der Sicherung verkaufte Tickets',
   unseenHint:
-    'Wie viele Tickets können seit der Sicherung verkauft worden sein? So viele werden für den Verkauf gesperrt. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später freigeben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
+    'Wie viele Tickets können seit der Sicherung verkauft worden sein? So viele werden eingefroren und nicht verkauft. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später freigeben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
   restore: 'Standort wiederherstellen',
 
   startOver: {

@@ -194,9 +194,9 @@ export const commands: Catalogue['commands'] = {
   writeOffStolen: (reserve) => `Vorrat ${formatId(reserve)} als gestohlen sperren`,
   lastSold: (event, number) => `${event}: ${number === 0 ? 'keine verkauft' : `vielleicht verkauft bis Ticket ${number}`}`,
   backOnSale: (numbers) => `${numbers} wieder im Verkauf`,
-  backUnlessHeld: (numbers) =>
+  backOnceFree: (numbers) =>
     `${numbers} wieder im Verkauf, sobald weder eine Wiederherstellung noch ein Zweifel oder ein Einlass sie zurückhält`,
-  heldBack: (numbers) => `${numbers} gesperrt`,
+  offSale: (numbers) => `${numbers} gesperrt`,
   eventOpened: (event) => `Veranstaltung ${event} geöffnet`,
   eventClosed: (event) => `Veranstaltung ${event} geschlossen`,
   eventPostponed: (event) => `Veranstaltung ${event} verschoben`,

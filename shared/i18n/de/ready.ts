@@ -35,7 +35,7 @@ export const ready: Catalogue['ready'] = {
     unchecked: 'Nicht geprüft',
     warnings: 'Warnung',
     incidents: 'Vorfälle',
-    heldBack: 'Gesperrt',
+    frozen: 'Eingefroren',
     votes: 'Stimmen',
     gate: 'Eingang',
     sales: 'Verkauf',
@@ -80,7 +80,7 @@ export const ready: Catalogue['ready'] = {
   troubles: {
     more: (warning, n) => `${warning} (und ${n} mehr)`,
     incidentsRemedy: 'Öffnen Sie sie über die Meldung oben im Fenster, und markieren Sie sie als gesehen.',
-    heldBack: (events) => `Tickets werden vom Verkauf zurückgehalten: ${events}`,
+    frozen: (events) => `Eine Wiederherstellung hat Tickets eingefroren, die daher nicht im Verkauf sind: ${events}`,
     awaitsVote: (kiosks) => `Kiosk ${kiosks} wartet auf seine Stimme`,
     awaitsVoteRemedy: 'Unter „Kioske“ steht, welche Kioske eingeschaltet oder stillgelegt werden müssen.',
     gateWaits: 'Dieser Kiosk prüft gerade keine Tickets',

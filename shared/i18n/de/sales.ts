@@ -31,13 +31,13 @@ export const sales: Catalogue['sales'] = {
       title: 'Dieser Verkauf ist nicht gemeldet',
       hint: 'Das Ticket ist echt, und der Eingang nimmt es einmal an. Sein Kiosk hat es ohne Netz verkauft und war seitdem nicht verbunden.',
     },
-    heldBack: {
+    frozen: {
       title: 'Dieser Verkauf ging bei einer Wiederherstellung verloren',
       hint: 'Das Ticket ist echt, und der Eingang nimmt es einmal an.',
     },
     freed: {
       title: 'Dieser Verkauf ging bei einer Wiederherstellung verloren',
-      hint: 'Sein Platz ist nicht gesperrt und wird vielleicht erneut verkauft, daher weist der Eingang das Ticket ab.',
+      hint: 'Sein Platz ist nicht eingefroren und wird vielleicht erneut verkauft, daher weist der Eingang das Ticket ab.',
     },
     possible: { title: 'Dieser Verkauf ging vielleicht bei einer Wiederherstellung verloren', hint: 'Zum Prüfen das Ticket scannen.' },
   },

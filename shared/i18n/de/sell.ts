@@ -319,7 +319,7 @@ export const reserve: Catalogue['reserve'] = {
   kept: (n) => `Vorrat: bis zu ${n} je Kiosk`,
   title: 'Vorräte',
   holds: (kiosk, n) => `Kiosk ${kiosk} hat ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
-  heldBack: (n) => `Eine Wiederherstellung sperrt ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
+  frozen: (n) => `Eine Wiederherstellung friert ${n} ${n === 1 ? 'Ticket' : 'Tickets'} ein`,
   withGaps: ', mit Lücken',
   since: (id, time) => `Vorrat ${formatId(id)} · seit ${time}`,
   states: { lost: 'Verloren', written_off: 'Bleibt gesperrt', stolen: 'Gestohlen' },

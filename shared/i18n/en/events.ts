@@ -51,7 +51,7 @@ export const events = {
   openLabel: (name: string) => `Open ${name}`,
   stocks: { low: 'Nearly sold out', sold_out: 'Sold out' },
   sold: (n: string) => `${n} sold`,
-  heldBack: (n: string) => `${n} out of sale`,
+  offSale: (n: string) => `${n} out of sale`,
   left: (n: string) => `${n} left`,
   times: { starts: 'Starts', ends: 'Ends', salesEnd: 'Sales end' },
   tba: 'TBA',
@@ -73,9 +73,9 @@ export const events = {
     cancelled: 'Cancelled',
   },
   capacity: 'Total tickets',
-  capacityHint: (sold: number, held: number, listed: number, heldBack: number) => {
-    const others = [held && `${held} held`, listed && `${listed} for lists`, heldBack && `${heldBack} out of sale`].filter(Boolean);
-    return `With ${[`${formatTicketCount(sold)} sold`, ...others].join(', ')}, the total can’t go below ${sold + held + listed + heldBack}.`;
+  capacityHint: (sold: number, held: number, listed: number, offSale: number) => {
+    const others = [held && `${held} held`, listed && `${listed} for lists`, offSale && `${offSale} out of sale`].filter(Boolean);
+    return `With ${[`${formatTicketCount(sold)} sold`, ...others].join(', ')}, the total can’t go below ${sold + held + listed + offSale}.`;
   },
   reentry: 'Allow re-entry',
   categories: (currency: string) => `Prices in ${currency}`,

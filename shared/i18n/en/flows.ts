@@ -217,19 +217,19 @@ export const flows = {
     otherKioskAhead: (kiosk: string) => `${kiosk} may know more sales than this one. Recover there instead.`,
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
     unseenHint:
-      'How many tickets may the missing kiosks have sold without this one? Count comps, and tickets that were refunded again. They are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can put them back on sale later, but too few may sell seats twice.',
+      'How many tickets may the missing kiosks have sold without this one? Count comps, and tickets that were refunded again. So many are frozen, and not sold. The suggestion is a quarter of those left. If in doubt, enter more: you can put them back on sale later, but too few may sell seats twice.',
     unseen: (event: string, left: string) => `${event}: tickets that may have been sold, of ${left} left`,
-    total: (n: string) => `Held back in all: ${n}.`,
+    total: (n: string) => `Frozen in all: ${n}.`,
     margin: (n: string) => `That includes a margin of ${n}, for reserves that the lost kiosks may have borrowed.`,
     confirm: 'Recover',
-    done: 'The site is recovered. This kiosk sells all tickets that are not held back.',
+    done: 'The site is recovered. This kiosk sells all tickets that are not frozen.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
     reserves: 'Once the lost sales are handed in, or you are sure that there were none, put the other tickets back on sale under Kiosks.',
     addKiosks: 'Add kiosks until three have a vote again. Until then, one more failure stops all sales.',
     others:
       'If one of the other kiosks turns up, choose Start over there. It then hands in its sales and changes, unless it is marked as stolen.',
     gates:
-      'The gates admit the tickets of lost sales if their numbers are held back, but refuse those printed by a kiosk that is marked as stolen.',
+      'The gates admit the tickets of lost sales if their numbers are frozen, but refuse those printed by a kiosk that is marked as stolen.',
   },
 
   restore: {

@@ -89,7 +89,7 @@ export const assistant = {
   trusted: 'These data come from my own kiosk',
   unseenTitle: 'Tickets sold since the backup',
   unseenHint:
-    'How many tickets may have been sold since the backup? They are held back from sale. The suggestion is a quarter of those left. If in doubt, enter more: you can put them back on sale later, but too few may sell seats twice.',
+    'How many tickets may have been sold since the backup? So many are frozen, and not sold. The suggestion is a quarter of those left. If in doubt, enter more: you can put them back on sale later, but too few may sell seats twice.',
   restore: 'Restore the site',
 
   startOver: {

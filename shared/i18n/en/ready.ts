@@ -32,7 +32,7 @@ export const ready = {
     unchecked: 'Not checked',
     warnings: 'Warning',
     incidents: 'Incidents',
-    heldBack: 'Recovery',
+    frozen: 'Recovery',
     votes: 'Votes',
     gate: 'Gate',
     sales: 'Sales',
@@ -77,7 +77,7 @@ export const ready = {
   troubles: {
     more: (warning: string, n: number) => `${warning} (and ${n} more)`,
     incidentsRemedy: 'Open them from the message at the top of the window, and mark them as seen.',
-    heldBack: (events: string) => `Tickets are held back from sale: ${events}`,
+    frozen: (events: string) => `A recovery has frozen tickets, so they are not on sale: ${events}`,
     awaitsVote: (kiosks: string) => `Kiosk ${kiosks} waits for its vote`,
     awaitsVoteRemedy: 'The Kiosks screen says which voters have to be switched on or retired.',
     gateWaits: 'This kiosk checks no tickets now',

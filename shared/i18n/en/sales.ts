@@ -30,10 +30,10 @@ export const sales = {
       title: 'This sale is not reported',
       hint: 'The ticket is genuine, and the gates admit it once. Its kiosk sold it while it was cut off, and has not been back since.',
     },
-    heldBack: { title: 'This sale was lost in a recovery', hint: 'The ticket is genuine, and the gates admit it once.' },
+    frozen: { title: 'This sale was lost in a recovery', hint: 'The ticket is genuine, and the gates admit it once.' },
     freed: {
       title: 'This sale was lost in a recovery',
-      hint: 'Its seat is not held back and may be sold again, so the gates refuse the ticket.',
+      hint: 'Its seat is not frozen and may be sold again, so the gates refuse the ticket.',
     },
     possible: { title: 'This sale may have been lost in a recovery', hint: 'Scan the ticket to find out.' },
   },

@@ -321,7 +321,7 @@ export const reserve = {
   kept: (n: number) => `Reserve: up to ${n} at each kiosk`,
   title: 'Reserves',
   holds: (kiosk: number, n: number) => `Kiosk ${kiosk} holds ${n} ${n === 1 ? 'ticket' : 'tickets'}`,
-  heldBack: (n: number) => `A recovery holds back ${n} ${n === 1 ? 'ticket' : 'tickets'}`,
+  frozen: (n: number) => `A recovery freezes ${n} ${n === 1 ? 'ticket' : 'tickets'}`,
   withGaps: ', with gaps',
   since: (id: string, time: string) => `Reserve ${formatId(id)} · since ${time}`,
   states: { lost: 'Lost', written_off: 'Kept off sale', stolen: 'Stolen' },

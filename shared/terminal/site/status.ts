@@ -1,5 +1,5 @@
 import type { StatusRequest, StatusResponse } from '../../commands/site/status';
-import { formatHeldBack, formatReserve } from '../../i18n/reserveText';
+import { formatFrozen, formatReserve } from '../../i18n/reserveText';
 import { formatWithheld } from '../../i18n/withheldText';
 import type { CommandWords } from '../definition';
 import { rejectExtraWords, splitOptions } from '../parsing';
@@ -25,7 +25,7 @@ export const statusWords = {
     else if (response.notSelling !== null) lines.push(`not selling: ${response.notSelling}`);
     lines.push(
       ...reserves.map((reserve) => formatReserve(reserve, response)),
-      ...(response.heldBack ?? []).map((heldBack) => formatHeldBack(heldBack, response)),
+      ...(response.heldBack ?? []).map((heldBack) => formatFrozen(heldBack, response)),
       ...(response.withheld ?? []).map((group) => formatWithheld(group, response)),
     );
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);

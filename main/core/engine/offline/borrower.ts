@@ -35,7 +35,7 @@ export class Borrower {
   /** Whether everything in the ledger has been reported to the log, and this kiosk holds no reserve that it could still return. */
   get hasReturnedReserves(): boolean {
     const { ledger } = this;
-    const holdsReserve = this.heldReserves.some(({ id, state }) => state === 'open' && !ledger.mayBeMissingSales(id));
+    const holdsReserve = this.ownReserves.some(({ id, state }) => state === 'open' && !ledger.mayBeMissingSales(id));
     return (
       !holdsReserve && this.inFlight === null && ledger.unreportedSales().length === 0 && ledger.listReportableCommands(1).length === 0
     );
@@ -84,13 +84,13 @@ export class Borrower {
 
   /** Returns the next command to propose. Returns null if there is nothing to do, or if a ledger record must become durable first. */
   private nextCommand(shares: FairShares): CommandBody | null {
-    const { ledger, heldReserves } = this;
-    const newest = heldReserves.at(-1);
+    const { ledger, ownReserves } = this;
+    const newest = ownReserves.at(-1);
     const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
     const size = current === null ? 'small' : this.classifySize(current, shares);
     // Settle the old reserve before borrowing another, so that a kiosk holds at most two. Skip a reserve whose ledger records were lost,
     // because the operator has to write it off.
-    const oldReserve = heldReserves.find((reserve) => reserve !== current && !ledger.mayBeMissingSales(reserve.id));
+    const oldReserve = ownReserves.find((reserve) => reserve !== current && !ledger.mayBeMissingSales(reserve.id));
     if (oldReserve === undefined && size !== 'right') {
       const requested = [...shares].map(([event, n]) => ({ event, n: this.countLendable(event, n) })).filter(({ n }) => n > 0);
       // A ledger that has lost records is usable again only after a new `lend`, so propose one even if no tickets are wanted.
@@ -101,7 +101,7 @@ export class Borrower {
       this.writer.write({ t: 'closed', reserve: reserveToClose.id });
       return null;
     }
-    if (ledger.inUse && heldReserves.length === 0 && shares.size === 0 && this.hasReturnedReserves) this.writer.write({ t: 'ended' });
+    if (ledger.inUse && ownReserves.length === 0 && shares.size === 0 && this.hasReturnedReserves) this.writer.write({ t: 'ended' });
     return this.nextSettleCommand();
   }
 
@@ -124,17 +124,17 @@ export class Borrower {
    * Once a closed reserve has no more sales to report, the command also returns its unsold tickets to the pool.
    */
   private nextSettleCommand(): CommandBody | null {
-    const { ledger, heldReserves } = this;
+    const { ledger, ownReserves } = this;
     // Shifts must be reported before their sales, because the log assigns the shift numbers.
     if (ledger.unreportedOpening !== null) return null;
     const unreported = ledger.unreportedSales();
     // Take the reserve id from the sale, because the applied log may lack that reserve after a restart or a recovery.
     const reserve =
-      unreported[0] === undefined ? heldReserves.find((item) => this.mayReturnUnsold(item))?.id : deriveReserveId(unreported[0].sale);
+      unreported[0] === undefined ? ownReserves.find((item) => this.mayReturnUnsold(item))?.id : deriveReserveId(unreported[0].sale);
     if (reserve === undefined) return null;
     const reserveSales = unreported.filter(({ sale }) => deriveReserveId(sale) === reserve);
     const sales = reserveSales.slice(0, MAX_SALES_PER_SETTLE).map((sale) => this.writer.withCorrectTime(sale));
-    const isLast = sales.length === reserveSales.length && heldReserves.some((item) => item.id === reserve && this.mayReturnUnsold(item));
+    const isLast = sales.length === reserveSales.length && ownReserves.some((item) => item.id === reserve && this.mayReturnUnsold(item));
     return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last: isLast };
   }
 
@@ -186,7 +186,7 @@ export class Borrower {
     return shares.size === 0 || mayHold() ? shares : new Map();
   }
 
-  private get heldReserves(): readonly Reserve[] {
-    return this.deps.shop().reserves.listHeldBy(this.deps.config.self.incarnation);
+  private get ownReserves(): readonly Reserve[] {
+    return this.deps.shop().reserves.listLentTo(this.deps.config.self.incarnation);
   }
 }

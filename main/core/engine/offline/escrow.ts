@@ -52,12 +52,12 @@ export class Escrow {
    * its ledger is empty, the ledger was lost.
    */
   get isLedgerLost(): boolean {
-    return this.ledger.length === 0 && this.deps.shop().reserves.listHeldBy(this.deps.config.self.incarnation).length > 0;
+    return this.ledger.length === 0 && this.deps.shop().reserves.listLentTo(this.deps.config.self.incarnation).length > 0;
   }
 
   /** An open reserve of this kiosk whose ledger records may have been lost, or null if there is none. The operator must write it off. */
   get lostReserve(): Reserve | null {
-    const reserves = this.deps.shop().reserves.listHeldBy(this.deps.config.self.incarnation);
+    const reserves = this.deps.shop().reserves.listLentTo(this.deps.config.self.incarnation);
     return reserves.find(({ id, state }) => state === 'open' && this.ledger.mayBeMissingSales(id)) ?? null;
   }
 

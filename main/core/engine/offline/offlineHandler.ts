@@ -38,7 +38,7 @@ export class OfflineHandler {
   get reserve(): Reserve | null {
     const { config, shop } = this.deps;
     const { incarnation } = config.self;
-    const reserve = shop().reserves.listHeldBy(incarnation).at(-1);
+    const reserve = shop().reserves.listLentTo(incarnation).at(-1);
     if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
     return shop().isMember(incarnation) ? reserve : null;
   }

@@ -67,7 +67,7 @@ export class Forwarder {
 
   /** When the oldest uncommitted command was submitted. Membership changes don't count, because the leader may hold them back. */
   get oldestCommand(): Mark | null {
-    for (const { command, submitted } of this.outgoing.values()) if (!getTraits(command).mayBeHeldBack) return submitted;
+    for (const { command, submitted } of this.outgoing.values()) if (!getTraits(command).mayWaitAtLeader) return submitted;
     return null;
   }
 

@@ -248,7 +248,7 @@ export class PendingRequests {
   private findTimeLimit({ command, startedAt }: Client, obstacles: Obstacles): Millis {
     const { hasProblem, isStalled, isElecting } = obstacles;
     // A request that has sat through a stall is late already, even if the log moves again.
-    const hasStalled = this.stalledAt >= startedAt && !getTraits(command).mayBeHeldBack;
+    const hasStalled = this.stalledAt >= startedAt && !getTraits(command).mayWaitAtLeader;
     if (!isBlocked(obstacles) && !hasStalled) return Number.POSITIVE_INFINITY;
     const mayGetThrough = !hasProblem && (!isStalled || isElecting);
     if (this.endsInRefusal(command, obstacles)) return mayGetThrough ? STALLED_REQUEST_MS : NO_MAJORITY_MS;

@@ -21,7 +21,7 @@ interface Traits {
   /** Whether a recovery leaves it out unless somebody may have been told that it succeeded; see `Forwarder.planRecovery`. */
   readonly isDroppedByRecovery: boolean;
   /** Whether the leader may hold it back. Its wait is then no sign of a stalled log, and no customer waits for it. */
-  readonly mayBeHeldBack: boolean;
+  readonly mayWaitAtLeader: boolean;
   /** Whether the leader holds it back until another kiosk has caught up. It is then not refused just because that takes long. */
   readonly waitsForNewcomer: boolean;
 }
@@ -35,7 +35,7 @@ const USUAL: Traits = {
   isAnnouncedToAll: true,
   mayChangeOtherResults: true,
   isDroppedByRecovery: false,
-  mayBeHeldBack: false,
+  mayWaitAtLeader: false,
   waitsForNewcomer: false,
 };
 
@@ -52,9 +52,9 @@ const TRAITS: Readonly<Record<Kind, Traits>> = {
   cancel: { ...USUAL, journal: 'at-once', resumesAfterRestart: true },
   'offline-report': USUAL,
 
-  change: { ...USUAL, mayBeHeldBack: true },
+  change: { ...USUAL, mayWaitAtLeader: true },
   // It needs a record even at the leader, where it may wait outside the log.
-  'add-member': { ...USUAL, journal: 'before-sending', resumesAfterRestart: true, mayBeHeldBack: true, waitsForNewcomer: true },
+  'add-member': { ...USUAL, journal: 'before-sending', resumesAfterRestart: true, mayWaitAtLeader: true, waitsForNewcomer: true },
 
   clerk: USUAL,
   confirm: USUAL,

@@ -1,7 +1,7 @@
 import type { Slot } from '../../../../shared/ballot';
 import type { EventState, Hold } from '../../../../shared/domain/events/events';
 import { type EventTimes, getSalesEndTime, isOver, moveTime, sortByDate } from '../../../../shared/domain/events/eventTimes';
-import type { HeldBackReserve } from '../../../../shared/domain/reserves/reserves';
+import type { FrozenReserve } from '../../../../shared/domain/reserves/reserves';
 import type { CategorySpec } from '../../../../shared/domain/site/site';
 import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
 import { invariant } from '../../../../shared/invariant';
@@ -57,9 +57,9 @@ export class Pool {
   private freeCount: number;
   /** The ticket numbers that were removed by lowering the capacity, as ascending ranges. */
   private removedRanges: Range[] = [];
-  /** How many tickets are withheld from sale because they may already have been sold, by a lost kiosk or in log entries that were lost. */
-  heldBack = 0;
-  /** The numbers in doubt. None of them is ever free: it counts as `heldBack` instead. */
+  /** How many tickets are frozen, withheld or in a lost reserve, because they may be sold already. Snapshots and views say `heldBack`. */
+  offSale = 0;
+  /** The numbers in doubt. None of them is ever free: it counts as `offSale` instead. */
   withheld = new Withheld();
   /** How many tickets are lent to open reserves. `Reserves` lists their numbers. */
   lent = 0;
@@ -227,9 +227,9 @@ export class Pool {
     if (price > 0) this.paid = { tickets: this.paid.tickets + n, cents: this.paid.cents + n * price };
   }
 
-  /** Adds `n`, which may be negative, to the tickets that are held back. It moves no number. */
-  addHeldBack(n: number): void {
-    this.heldBack += n;
+  /** Adds `n`, which may be negative, to the tickets that are off sale. It moves no number. */
+  addOffSale(n: number): void {
+    this.offSale += n;
   }
 
   /** Adds `n`, which may be negative, to the tickets that are lent. It moves no number. */
@@ -411,9 +411,9 @@ export class Pool {
     const excess = number - this.highestNumber;
     if (excess > 0 || this.removedRanges.some((range) => isInRange(number, range))) {
       // This number was removed when the capacity was lowered, so raise the capacity to include it again. If that adds other numbers too,
-      // hold them back from sale.
+      // keep them off sale.
       this.spec = { ...this.spec, capacity: this.spec.capacity + Math.max(1, excess) };
-      this.heldBack += Math.max(0, excess - 1);
+      this.offSale += Math.max(0, excess - 1);
       this.removedRanges = subtractRange(this.removedRanges, number, number);
       return true;
     }
@@ -433,7 +433,7 @@ export class Pool {
    */
   applyWithheld(): Range[] {
     const released = this.withheld.takeReleased();
-    this.heldBack -= countNumbers(released);
+    this.offSale -= countNumbers(released);
     this.releaseRanges(released);
     this.keepWithheldOffSale(this.freeRanges);
     return released;
@@ -444,7 +444,7 @@ export class Pool {
     if (taken.length === 0) return;
     this.freeRanges = subtractRanges(this.freeRanges, taken);
     this.freeCount -= countNumbers(taken);
-    this.heldBack += this.withheld.addOffSale(taken);
+    this.offSale += this.withheld.addOffSale(taken);
   }
 
   markSoldTwice(number: number): void {
@@ -499,19 +499,19 @@ export class Pool {
 
   /**
    * Adjusts the pool after a recovery, because other kiosks may have made sales that are missing from this log. It reverses the selling
-   * order, and holds back the ticket numbers that may have been sold.
+   * order, and freezes the ticket numbers that may have been sold.
    * @param unseen how many tickets may have been sold, or undefined if nothing was sold or lent. So many of the numbers that the old log
-   * would have sold next are held back
-   * @param reserveCount how many reserves may be missing from this log. For each of them, another `spec.keep` numbers are held back
-   * @returns what is held back, or null if the old log can't have sold anything
+   * would have sold next are frozen
+   * @param reserveCount how many reserves may be missing from this log. For each of them, another `spec.keep` numbers are frozen
+   * @returns what is frozen, or null if the old log can't have sold anything
    */
-  recover(unseen: number | undefined, reserveCount: number): HeldBackReserve['items'][number] | null {
+  recover(unseen: number | undefined, reserveCount: number): FrozenReserve['items'][number] | null {
     const { sellsHighestFirst: downward, freeCount, highestNumber } = this;
     this.sellsHighestFirst = !downward;
     const wanted = unseen === undefined ? 0 : unseen + (this.spec.keep ?? 0) * reserveCount;
     if (wanted === 0) return null;
     const ranges = freeCount === 0 ? [] : this.takeRanges(Math.min(wanted, freeCount), downward);
-    this.heldBack += freeCount - this.freeCount;
+    this.offSale += freeCount - this.freeCount;
     // The old log may also have taken reserves back, and sold those of their numbers that came before the last of these.
     const reach: Range = wanted > freeCount ? [1, highestNumber] : spanTo(ranges, downward, highestNumber);
     return { event: this.spec.id, downward, first: ranges[0]?.[0] ?? highestNumber, ranges, reach };
@@ -531,7 +531,7 @@ export class Pool {
 
   /** Returns the event's state as screens and clients see it. */
   view(): EventState {
-    const { heldBack, lent } = this;
+    const { offSale, lent } = this;
     const lostHolds = this.holds.listLost(this.now);
     return {
       ...this.spec,
@@ -539,7 +539,7 @@ export class Pool {
         const left = this.remainingQuota(index);
         return category.removed ? [] : [left === null ? category : { ...category, left }];
       }),
-      sold: this.spec.capacity - this.freeCount - heldBack - lent,
+      sold: this.spec.capacity - this.freeCount - offSale - lent,
       remaining: this.remaining,
       open: this.isOnSale,
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
@@ -551,7 +551,7 @@ export class Pool {
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
       ...(lostHolds.length > 0 ? { lostHolds } : {}),
       ...(lent > 0 ? { lent } : {}),
-      ...(heldBack > 0 ? { heldBack } : {}),
+      ...(offSale > 0 ? { heldBack: offSale } : {}),
       ...this.withheld.view(),
       ...(this.sellsHighestFirst ? { downward: true } : {}),
     };
@@ -577,7 +577,7 @@ export class Pool {
       ...(this.activeRecall === null ? {} : { recalled: this.activeRecall }),
       ...(this.removedRanges.length > 0 ? { gaps: this.removedRanges } : {}),
       ...(this.numbersSoldTwice.length > 0 ? { soldTwice: this.numbersSoldTwice } : {}),
-      ...(this.heldBack > 0 ? { heldBack: this.heldBack } : {}),
+      ...(this.offSale > 0 ? { heldBack: this.offSale } : {}),
       ...this.withheld.state(),
       ...(this.sellsHighestFirst ? { downward: true } : {}),
       ...(this.holds.ticketCount > 0 ? { holds: this.holds.all } : {}),
@@ -600,7 +600,7 @@ export class Pool {
     pool.insideCount = inside;
     pool.hasScans = rest.hasScans === true;
     pool.listPlaces = rest.listPlaces ?? 0;
-    pool.heldBack = heldBack;
+    pool.offSale = heldBack;
     pool.withheld = new Withheld(rest.withheld);
     pool.sellsHighestFirst = downward === true;
     pool.holds = new Holds(holds, rest.lapsedHolds);
@@ -654,7 +654,7 @@ export interface PoolReader
       | 'remaining'
       | 'available'
       | 'missingForHolds'
-      | 'heldBack'
+      | 'offSale'
       | 'lent'
       | 'listPlaces'
       | 'insideCount'

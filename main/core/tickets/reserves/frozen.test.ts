@@ -48,9 +48,9 @@ describe('tickets that a lost part of the log may have sold', () => {
     // An earlier sale can still be voided, and its numbers are sold again.
     expect(applyOne(restored, { op: 'void', sale: '2.2' })).toMatchObject({ ok: true });
     expect(take(restored, 5)).toEqual([6, 7, 8, 9, 10]);
-    const withoutHeldBack = makeSales();
-    withoutHeldBack.apply(4, recovery());
-    expect(withoutHeldBack.hash).not.toBe(shop.hash);
+    const withoutFrozen = makeSales();
+    withoutFrozen.apply(4, recovery());
+    expect(withoutFrozen.hash).not.toBe(shop.hash);
   });
 
   it('come last: tickets are now sold from the other end, to collide as late as possible with a majority that still sells', () => {
@@ -79,7 +79,7 @@ describe('tickets that a lost part of the log may have sold', () => {
 
 describe('the reserve of a recovery', () => {
   const ID = '4.1.k3f';
-  /** Kiosk 1, whose reserve has 1-10, is left behind. Five tickets and a margin of 20 are held back: 11-35. */
+  /** Kiosk 1, whose reserve has 1-10, is left behind. Five tickets and a margin of 20 are frozen: 11-35. */
   function recoverOffice(): TestBoxOffice {
     const office = new TestBoxOffice();
     office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)] });
@@ -93,7 +93,7 @@ describe('the reserve of a recovery', () => {
   };
 
   it.each([
-    ['held back', 12],
+    ['frozen', 12],
     ['in a reserve that the lost entries may have taken back', 3],
   ])('admits a number that is %s once, also after its sale is handed in', (_, number) => {
     const office = recoverOffice();
@@ -117,7 +117,7 @@ describe('the reserve of a recovery', () => {
 
   it('is written off after the last number sold or admitted, as often as needed', () => {
     const office = recoverOffice();
-    expect(office.shop.reserves.heldBack.view()).toMatchObject([{ id: ID, state: 'open', items: [{ n: 25, first: 11, last: 35 }] }]);
+    expect(office.shop.reserves.frozen.view()).toMatchObject([{ id: ID, state: 'open', items: [{ n: 25, first: 11, last: 35 }] }]);
     // A count is no ticket number.
     expect(writeOff(office, 5)).toMatchObject({ said: { code: 'write_off_asks', values: ['match', 11, 35, 'highest'] } });
     expect(writeOff(office, 20)).toMatchObject({ counts: { freed: 15, heldBack: 10 } });
@@ -127,7 +127,7 @@ describe('the reserve of a recovery', () => {
     expect(office.admit('9.1', 13)).toMatchObject({ ok: true });
     handIn(office, '8.1', 11);
     expect(writeOff(office, 0)).toMatchObject({ counts: { freed: 7, heldBack: 2 } });
-    expect(office.shop.reserves.heldBack.view()).toMatchObject([{ state: 'written_off', items: [{ n: 2, first: 12, last: 13 }] }]);
+    expect(office.shop.reserves.frozen.view()).toMatchObject([{ state: 'written_off', items: [{ n: 2, first: 12, last: 13 }] }]);
     expect(office.matchEvent).toMatchObject({ sold: 1, heldBack: 2, lent: 10, remaining: 97 });
   });
 
@@ -139,7 +139,7 @@ describe('the reserve of a recovery', () => {
     expect(writeOff(office, 94, '5.1.x7b')).toMatchObject({ said: { code: 'write_off_only_frees' } });
     office.admit('9.1.k3f', 98);
     expect(writeOff(office, 0, '5.1.x7b')).toMatchObject({ counts: { freed: 3, heldBack: 3 } });
-    expect(office.shop.reserves.heldBack.view()).toMatchObject([{ items: [{ n: 25 }] }, { items: [{ first: 98, last: 100 }] }]);
+    expect(office.shop.reserves.frozen.view()).toMatchObject([{ items: [{ n: 25 }] }, { items: [{ first: 98, last: 100 }] }]);
   });
 
   it.each([
@@ -152,7 +152,7 @@ describe('the reserve of a recovery', () => {
     writeOff(office, 0, second);
     expect(office.shop.inventory.get('match')!.state().free).toEqual([[1, 100]]);
     expect(office.matchEvent).toMatchObject({ sold: 0, remaining: 100 });
-    expect(office.shop.reserves.heldBack.view()).toEqual([]);
+    expect(office.shop.reserves.frozen.view()).toEqual([]);
     for (const id of [first, second]) expect(writeOff(office, 3, id)).toMatchObject({ said: { code: 'write_off_only_frees' } });
   });
 
@@ -161,6 +161,6 @@ describe('the reserve of a recovery', () => {
     shop.apply(2, recovery([{ event: 'a', n: 999_999 }]));
     const result = applyOne(shop, { op: 'write-off', reserve: '2.1.k3f', soldUpTo: [{ event: 'a', upTo: 500_000 }] });
     expect(result).toMatchObject({ counts: { freed: 499_999, heldBack: 500_000 } });
-    expect(JSON.stringify([result, shop.reserves.state(), shop.reserves.heldBack.view()]).length).toBeLessThan(1_000);
+    expect(JSON.stringify([result, shop.reserves.state(), shop.reserves.frozen.view()]).length).toBeLessThan(1_000);
   });
 });

@@ -1,32 +1,32 @@
 import { splitId } from '../../../../shared/domain/ids';
-import type { HeldBackReserve, HeldBackView } from '../../../../shared/domain/reserves/reserves';
+import type { FrozenReserve, FrozenView } from '../../../../shared/domain/reserves/reserves';
 import { countNumbers, hasNumber, insertRange, isInRange, type Range, removeRange, subtractRanges } from '../collections/ranges';
 import type { Inventory } from '../events/pool';
 
-type Item = HeldBackReserve['items'][number];
+type Item = FrozenReserve['items'][number];
 
 /**
- * The ticket numbers that recoveries have held back, because the lost part of the log may have sold them. Those of each recovery are like
+ * The ticket numbers that recoveries have frozen, because the lost part of the log may have sold them. Those of each recovery are like
  * an unsettled reserve of the kiosks that it has left behind. Unlike a lent reserve, it can have most of an event's numbers, so it stores
- * ranges. This class keeps each pool's `heldBack` count up to date.
+ * ranges. This class keeps each pool's `offSale` count up to date.
  */
-export class HeldBack {
+export class Frozen {
   constructor(
     private readonly inventory: Inventory,
-    private readonly reserves: HeldBackReserve[],
+    private readonly reserves: FrozenReserve[],
   ) {}
 
   /** Oldest first. */
-  get all(): readonly HeldBackReserve[] {
+  get all(): readonly FrozenReserve[] {
     return this.reserves;
   }
 
-  /** Records what a recovery has held back. The pools have counted it already. */
-  open(reserve: HeldBackReserve): void {
+  /** Records what a recovery has frozen. The pools have counted it already. */
+  open(reserve: FrozenReserve): void {
     this.reserves.push(reserve);
   }
 
-  get(id: string): HeldBackReserve | undefined {
+  get(id: string): FrozenReserve | undefined {
     return this.all.find((reserve) => reserve.id === id);
   }
 
@@ -35,7 +35,7 @@ export class HeldBack {
    * @param lentTo the id of the lent reserve that has the number, if there is one. The lost entries may have taken that reserve back, and
    * sold its numbers
    */
-  find(event: string, number: number, lentTo?: string): HeldBackReserve | undefined {
+  find(event: string, number: number, lentTo?: string): FrozenReserve | undefined {
     return this.all.find((reserve) => {
       const item = findItem(reserve, event);
       if (item === undefined) return false;
@@ -45,15 +45,15 @@ export class HeldBack {
   }
 
   /** Takes over a number from a lent reserve that has ended. */
-  adopt(reserve: HeldBackReserve, event: string, number: number): void {
+  adopt(reserve: FrozenReserve, event: string, number: number): void {
     const item = findItem(reserve, event)!;
     insertRange(item.ranges, [number, 1]);
     item.first = Math.min(item.first, number);
-    this.inventory.get(event)!.addHeldBack(1);
+    this.inventory.get(event)!.addOffSale(1);
   }
 
-  /** Returns the newest reserve whose write-off could free a number, if that were held back. */
-  findReaching(event: string, number: number): HeldBackReserve | undefined {
+  /** Returns the newest reserve whose write-off could free a number, if that were frozen. */
+  findReaching(event: string, number: number): FrozenReserve | undefined {
     return this.all.findLast((reserve) => isInRange(number, findItem(reserve, event)?.reach ?? [0, 0]));
   }
 
@@ -62,16 +62,16 @@ export class HeldBack {
     const pool = this.inventory.get(event)!;
     if (!pool.takeIfFree(number)) return;
     const reserve = this.findReaching(event, number);
-    if (reserve === undefined) pool.addHeldBack(1);
+    if (reserve === undefined) pool.addOffSale(1);
     else this.adopt(reserve, event, number);
   }
 
-  /** Removes a number whose sale has reached the log. Returns false if it is not held back. */
+  /** Removes a number whose sale has reached the log. Returns false if it is not frozen. */
   removeSoldNumber(event: string, number: number): boolean {
     const reserve = this.find(event, number);
     if (reserve === undefined) return false;
     removeRange(findItem(reserve, event)!.ranges, number, number);
-    this.inventory.get(event)!.addHeldBack(-1);
+    this.inventory.get(event)!.addOffSale(-1);
     return true;
   }
 
@@ -93,18 +93,18 @@ export class HeldBack {
     item.reach = kept;
     const pool = this.inventory.get(item.event)!;
     pool.releaseRanges(freed);
-    pool.addHeldBack(-countNumbers(freed));
+    pool.addOffSale(-countNumbers(freed));
     return countNumbers(subtractRanges(freed, pool.withheld.numbers));
   }
 
   /** Returns the reserves that have numbers left, oldest first. */
-  view(): HeldBackView[] {
-    return this.all.map(toHeldBackView).filter(({ items }) => items.length > 0);
+  view(): FrozenView[] {
+    return this.all.map(toFrozenView).filter(({ items }) => items.length > 0);
   }
 }
 
 /** Summarizes what a recovery's reserve has left. Events of which it has no numbers are omitted. */
-export function toHeldBackView({ id, since, state, items }: HeldBackReserve): HeldBackView {
+export function toFrozenView({ id, since, state, items }: FrozenReserve): FrozenView {
   const summaries = items.flatMap(({ event, downward, ranges }) => {
     const [lowest, highest] = [ranges[0], ranges.at(-1)];
     return lowest && highest ? { event, downward, n: countNumbers(ranges), first: lowest[0], last: highest[0] + highest[1] - 1 } : [];
@@ -112,6 +112,6 @@ export function toHeldBackView({ id, since, state, items }: HeldBackReserve): He
   return { id, since, state, items: summaries };
 }
 
-function findItem({ items }: HeldBackReserve, event: string): Item | undefined {
+function findItem({ items }: FrozenReserve, event: string): Item | undefined {
   return items.find((item) => item.event === event);
 }

@@ -1,4 +1,4 @@
-/** What a hand-in does with reserves. The numbers that an event has lent, held back or withheld are in the table of the events. */
+/** What a hand-in does with reserves. The numbers that an event has lent, frozen or withheld are in the table of the events. */
 import type { SubjectTable } from '../handIn/row';
 
 export const RESERVES = {

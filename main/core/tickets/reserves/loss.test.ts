@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LossQuery } from '../../../../shared/api/loss';
 import type { BuyResponse } from '../../../../shared/commands/sales/buy.format';
 import type { ReserveView } from '../../../../shared/domain/reserves/reserves';
-import { computeMargin, countHeldBack } from '../../../../shared/domain/reserves/unseen';
+import { computeMargin, countFrozen } from '../../../../shared/domain/reserves/unseen';
 import { member } from '../../../paxos/fixtures';
 import { Random } from '../../../simulator/random';
 import { applyOne, bootstrap, buy, event, fakeKey, offlineSale, recovery } from '../fixtures';
@@ -28,9 +28,9 @@ function plan(shop: ShopState, given: Answer, query: Partial<LossQuery> = {}, ha
     const state = reserve.state === 'open' && !shop.isMember(reserve.incarnation) ? 'lost' : reserve.state;
     return { ...reserve, state, items: listReserveNumbers(reserve), ...mark(reserve.id) };
   });
-  const heldBack = shop.reserves.heldBack.view().map((view) => ({ ...view, ...mark(view.id) }));
+  const frozen = shop.reserves.frozen.view().map((view) => ({ ...view, ...mark(view.id) }));
   const noneSold = given === 'none' ? ['match'] : [];
-  return planLoss(shop, { reserves, heldBack }, { reserve: '99.1', isCorrection: false, noneSold, ...query });
+  return planLoss(shop, { reserves, frozen }, { reserve: '99.1', isCorrection: false, noneSold, ...query });
 }
 
 /** Carries out an answer, and checks that the plan has told the truth and changed nothing. Returns the numbers that came free. */
@@ -71,7 +71,7 @@ class Site {
     const toRefund: string[] = [];
     const numbers = range(1, steps).flatMap(() => {
       const { node: kiosk, incarnation } = random.pick(shop.members);
-      const [oldest, newer] = shop.reserves.listHeldBy(incarnation);
+      const [oldest, newer] = shop.reserves.listLentTo(incarnation);
       if (keep > 0 && random.chance(0.5)) {
         const [after, wanted] = [shop.reserves.findNewestId(kiosk), [{ event: 'match', n: keep }]];
         if (newer === undefined) applyOne(shop, { op: 'lend', kiosk, incarnation, after, wanted });
@@ -99,7 +99,7 @@ describe('an answer about a recovery', () => {
     const estimate = sold.length + random.pick([0, 5, CAPACITY]);
     const shop = recover(copy(survivor), estimate);
     const free = listFree(survivor).length;
-    expect(shop.events()[0]!.heldBack ?? 0).toBe(countHeldBack({ free, margin: computeMargin(site.keep, 3) }, estimate));
+    expect(shop.events()[0]!.heldBack ?? 0).toBe(countFrozen({ free, margin: computeMargin(site.keep, 3) }, estimate));
     // An earlier write-off passes lent numbers to the recovery's reserve. They must not count towards the answer.
     const [early] = shop.reserves.open;
     const isUnsold = early !== undefined && !listEventNumbers(early, 'match').some((number) => sold.includes(number));
@@ -114,7 +114,7 @@ describe('an answer about a recovery', () => {
     expect(plan(shop, 'some').events).toEqual([]);
   });
 
-  /** Kiosk 1, whose reserve has 1-10, is left behind. 30 tickets and a margin of 20 are held back: 11-60. */
+  /** Kiosk 1, whose reserve has 1-10, is left behind. 30 tickets and a margin of 20 are frozen: 11-60. */
   const lose = (office = new TestBoxOffice()) => recover(office.shop, 30, 2);
   const RECOVERY_ID = '4.1.k2f';
 

@@ -4,7 +4,7 @@
  */
 import type { EventLoss, LossPlan, LossQuery } from '../../../../shared/api/loss';
 import type { WriteOffCommand } from '../../../../shared/commands/reserves/writeOff.format';
-import type { HeldBackReserve, HeldBackView, Reserve, ReserveView } from '../../../../shared/domain/reserves/reserves';
+import type { FrozenReserve, FrozenView, Reserve, ReserveView } from '../../../../shared/domain/reserves/reserves';
 import { countNumbers } from '../collections/ranges';
 import { Inventory, Pool } from '../events/pool';
 import { deriveUnreportedKey, listAdmittedUnreported } from '../gate/commands/admit';
@@ -16,12 +16,12 @@ import { listEventNumbers, listReserveNumbers, Reserves } from './reserves';
 /** What the kiosk knows beyond the log: which reserves are lost, and who has handed in. */
 export interface LossFacts {
   readonly reserves: readonly ReserveView[];
-  readonly heldBack: readonly HeldBackView[];
+  readonly frozen: readonly FrozenView[];
 }
 
 interface Loss {
   readonly lent: readonly Reserve[];
-  readonly heldBack: readonly HeldBackReserve[];
+  readonly frozen: readonly FrozenReserve[];
 }
 
 /** It changes nothing. The write-offs are tried on a copy, so the counts are those that the log will arrive at. */
@@ -47,7 +47,7 @@ export function planLoss(shop: StateReader, facts: LossFacts, query: LossQuery):
       items.map(({ event, tickets }) => ({ event, upTo: unsold.has(event) ? 0 : tickets.at(-1)! })),
     );
   }
-  const recoveries = loss.heldBack.filter(({ id, items }) =>
+  const recoveries = loss.frozen.filter(({ id, items }) =>
     tryOut(
       id,
       items.flatMap((item) =>
@@ -56,7 +56,7 @@ export function planLoss(shop: StateReader, facts: LossFacts, query: LossQuery):
     ),
   );
 
-  const countOffSale = ({ inventory }: StateReader, event: string) => inventory.get(event)!.lent + inventory.get(event)!.heldBack;
+  const countOffSale = ({ inventory }: StateReader, event: string) => inventory.get(event)!.lent + inventory.get(event)!.offSale;
   return {
     events: events.map((row) => ({ ...row, freed: countOffSale(shop, row.event) - countOffSale(state, row.event) })),
     kiosks: [...new Set(loss.lent.map(({ kiosk }) => kiosk))].sort((a, b) => a - b),
@@ -84,34 +84,34 @@ function findOpenLoss({ reserves, roster, members }: StateReader, facts: LossFac
   const isChosen = ({ id, kiosk }: Reserve) => id === chosen || kiosk === reserves.get(chosen)?.kiosk;
   return {
     lent: reserves.open.filter((reserve) => reserve.id === chosen || (isLost(reserve) && (!mayReturn(reserve) || isChosen(reserve)))),
-    heldBack: reserves.heldBack.all.filter(({ state }) => state === 'open'),
+    frozen: reserves.frozen.all.filter(({ state }) => state === 'open'),
   };
 }
 
 /** Returns a written-off reserve, and the others of the same recovery. The answers about other losses must stay as they are. */
 function findAnsweredLoss({ reserves }: StateReader, chosen: string): Loss {
   const holder = reserves.get(chosen)?.kiosk;
-  const recovery = reserves.heldBack.all.find(({ id, kiosks }) => id === chosen || (holder !== undefined && kiosks.includes(holder)));
+  const recovery = reserves.frozen.all.find(({ id, kiosks }) => id === chosen || (holder !== undefined && kiosks.includes(holder)));
   return {
     lent: reserves.all.filter(({ id, kiosk, state }) => state === 'written_off' && (id === chosen || recovery?.kiosks.includes(kiosk))),
-    heldBack: recovery?.state === 'written_off' ? [recovery] : [],
+    frozen: recovery?.state === 'written_off' ? [recovery] : [],
   };
 }
 
-function describeEvent(state: StateReader, facts: LossFacts, { lent, heldBack }: Loss, event: string): Omit<EventLoss, 'freed'> {
+function describeEvent(state: StateReader, facts: LossFacts, { lent, frozen }: Loss, event: string): Omit<EventLoss, 'freed'> {
   const { reserves } = state;
   const lentNumbers = lent.flatMap((reserve) => listEventNumbers(reserve, event));
-  const countHeldBack = ({ items }: HeldBackReserve) => countNumbers(items.find((item) => item.event === event)?.ranges ?? []);
+  const countFrozen = ({ items }: FrozenReserve) => countNumbers(items.find((item) => item.event === event)?.ranges ?? []);
   const sources = [
     ...lent.filter((reserve) => listEventNumbers(reserve, event).length > 0),
-    ...heldBack.filter((reserve) => countHeldBack(reserve) > 0 || lentNumbers.some((n) => reserves.findHeldBack(event, n) === reserve)),
+    ...frozen.filter((reserve) => countFrozen(reserve) > 0 || lentNumbers.some((n) => reserves.findFrozen(event, n) === reserve)),
   ];
-  const isInDoubt = (number: number) => lentNumbers.includes(number) || heldBack.includes(reserves.heldBack.find(event, number)!);
+  const isInDoubt = (number: number) => lentNumbers.includes(number) || frozen.includes(reserves.frozen.find(event, number)!);
   return {
     event,
-    inDoubt: heldBack.reduce((sum, reserve) => sum + countHeldBack(reserve), lentNumbers.length),
+    inDoubt: frozen.reduce((sum, reserve) => sum + countFrozen(reserve), lentNumbers.length),
     admitted: countUnexplained(state, event, new Set(listAdmittedUnreported(state, event).filter(isInDoubt))),
-    isHandedIn: sources.every(({ id }) => [...facts.reserves, ...facts.heldBack].some((view) => view.id === id && view.isHandedIn)),
+    isHandedIn: sources.every(({ id }) => [...facts.reserves, ...facts.frozen].some((view) => view.id === id && view.isHandedIn)),
   };
 }
 
@@ -128,6 +128,6 @@ function countUnexplained({ scans, sales }: StateReader, event: string, admitted
 }
 
 /** Returns the last number that the old log can have reached, in the order in which it sold. */
-function findLastInDoubt({ downward, first, reach: [from, count] }: HeldBackReserve['items'][number]): number {
+function findLastInDoubt({ downward, first, reach: [from, count] }: FrozenReserve['items'][number]): number {
   return downward ? Math.max(first, from) : from + count - 1;
 }

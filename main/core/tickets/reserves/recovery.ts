@@ -20,6 +20,6 @@ export function recoverReserves(state: State, slot: Slot, { unseen }: Recovery, 
     if (item === null || !supports(state, 'withholding')) return item ?? [];
     return { ...item, origin: { ranges: [...item.ranges], margin: (pool.spec.keep ?? 0) * reserveCount } };
   });
-  if (items.length > 0) reserves.heldBack.open({ id: logTags.formatId(slot, 1), kiosks, since: now, state: 'open', items });
+  if (items.length > 0) reserves.frozen.open({ id: logTags.formatId(slot, 1), kiosks, since: now, state: 'open', items });
   reserves.endStolen(listKiosksIn(roster.keys, 'stolen'));
 }

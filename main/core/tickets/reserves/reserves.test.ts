@@ -215,7 +215,7 @@ describe('a lost reserve', () => {
     expect(office.matchEvent).toMatchObject({ sold: 3, heldBack: 32, remaining: 65 });
   });
 
-  it('is held back after a recovery that has lost it, even if it was borrowed on top of another', () => {
+  it('is frozen after a recovery that has lost it, even if it was borrowed on top of another', () => {
     const [lostOffice, recoveredOffice] = [new TestBoxOffice(), new TestBoxOffice()];
     lostOffice.sellOffline('a', '1 match');
     lostOffice.execute({

@@ -3,15 +3,9 @@ import type { LendCommand } from '../../../../shared/commands/reserves/lend.form
 import { MAX_RESERVE_TOTAL } from '../../../../shared/constants';
 import { sortByDate } from '../../../../shared/domain/events/eventTimes';
 import { joinId, splitId } from '../../../../shared/domain/ids';
-import type {
-  HeldBackReserve,
-  ReconciliationNote,
-  Reserve,
-  ReservesState,
-  TicketNumbers,
-} from '../../../../shared/domain/reserves/reserves';
+import type { FrozenReserve, ReconciliationNote, Reserve, ReservesState, TicketNumbers } from '../../../../shared/domain/reserves/reserves';
 import type { Inventory, Pool } from '../events/pool';
-import { HeldBack } from './frozen';
+import { Frozen } from './frozen';
 
 /** How long a kiosk is banned from borrowing a reserve once its removal has begun. */
 const REMOVAL_BAN_MS = 60_000;
@@ -20,7 +14,7 @@ const ALARM_DURATION_MS = 24 * 60 * 60 * 1_000;
 /** So many of the newest alarms are kept even if they have expired, because the log's time may be set back. */
 const KEPT_ALARMS = 200;
 /**
- * How many sale ids are set aside for each reserve. This is more than the number of commands in a batch, so the id of an offline sale can't
+ * How many sale ids belong to each reserve. This is more than the number of commands in a batch, so the id of an offline sale can't
  * collide with that of an online sale.
  */
 const IDS_PER_RESERVE = MAX_RESERVE_TOTAL + 1;
@@ -58,17 +52,17 @@ export function listReserveNumbers({ items }: Reserve): TicketNumbers[] {
 }
 
 /**
- * Tracks the ticket numbers that are lent to each kiosk for offline sales, and keeps each pool's `lent` and `heldBack` counts up to date.
+ * Tracks the ticket numbers that are lent to each kiosk for offline sales, and keeps each pool's `lent` and `offSale` counts up to date.
  * This is the escrow method (O'Neil, 1986).
  */
 export class Reserves {
-  readonly heldBack: HeldBack;
+  readonly frozen: Frozen;
 
   constructor(
     private readonly inventory: Inventory,
     private readonly current: ReservesState = { all: [], heldBack: [], borrowers: [], alarms: [] },
   ) {
-    this.heldBack = new HeldBack(inventory, current.heldBack);
+    this.frozen = new Frozen(inventory, current.heldBack);
   }
 
   /** All reserves that are not settled, oldest first. */
@@ -121,7 +115,7 @@ export class Reserves {
 
   /** Returns the state to store in a snapshot, or null if the site has never used reserves. */
   state(): ReservesState | null {
-    return this.current.borrowers.length + this.heldBack.all.length + this.alarms.length === 0 ? null : this.current;
+    return this.current.borrowers.length + this.frozen.all.length + this.alarms.length === 0 ? null : this.current;
   }
 
   get(id: string): Reserve | undefined {
@@ -129,7 +123,7 @@ export class Reserves {
   }
 
   /** Returns the reserves that an incarnation holds, oldest first. There are two while an old reserve is being replaced by a new one. */
-  listHeldBy(incarnation: string): readonly Reserve[] {
+  listLentTo(incarnation: string): readonly Reserve[] {
     return this.all.filter((reserve) => reserve.incarnation === incarnation);
   }
 
@@ -139,8 +133,8 @@ export class Reserves {
   }
 
   /** Returns a recovery's reserve if the entries that it has lost may have sold this number. The number may also be in a lent reserve. */
-  findHeldBack(event: string, number: number): HeldBackReserve | undefined {
-    return this.heldBack.all.length === 0 ? undefined : this.heldBack.find(event, number, this.findByTicket(event, number)?.id);
+  findFrozen(event: string, number: number): FrozenReserve | undefined {
+    return this.frozen.all.length === 0 ? undefined : this.frozen.find(event, number, this.findByTicket(event, number)?.id);
   }
 
   /** Returns the id of a kiosk's newest reserve, even if it is settled, or null if the kiosk has never had one. */
@@ -225,13 +219,13 @@ export class Reserves {
   removeSoldNumber(event: string, number: number): boolean {
     const reserve = this.findByTicket(event, number);
     const item = reserve?.items.find((candidate) => candidate.event === event);
-    if (reserve === undefined || item === undefined) return this.heldBack.removeSoldNumber(event, number);
+    if (reserve === undefined || item === undefined) return this.frozen.removeSoldNumber(event, number);
     this.removeNumbers(reserve, item, (other) => other === number);
     return true;
   }
 
   /**
-   * Ends a reserve. Tickets that are certainly unsold go back to the pool, and the rest are held back from sale. Those that a lost
+   * Ends a reserve. Tickets that are certainly unsold go back to the pool, and the rest are frozen. Those that a lost
    * part of the log may have sold pass to that recovery's reserve.
    * @param state the new state of the reserve; a settled reserve is deleted
    * @returns the ticket numbers that are back on sale. Withheld ones are not
@@ -244,15 +238,15 @@ export class Reserves {
     const freed = reserve.items.map((item) => {
       const { event } = item;
       const pool = this.pool(event);
-      const findHeir = (number: number) => this.heldBack.find(event, number, reserve.id);
+      const findHeir = (number: number) => this.frozen.find(event, number, reserve.id);
       const hasNoOtherSale = state === 'settled' && reserve.state !== 'stolen';
       const passes = (number: number) => findHeir(number) !== undefined && (hasNoOtherSale || isUnsold(event, number));
-      for (const number of this.removeNumbers(reserve, item, passes)) this.heldBack.adopt(findHeir(number)!, event, number);
+      for (const number of this.removeNumbers(reserve, item, passes)) this.frozen.adopt(findHeir(number)!, event, number);
       const tickets = this.removeNumbers(reserve, item, (number) => isUnsold(event, number));
       pool.release(tickets);
       if (reserve.state === 'open') {
         pool.addLent(-item.tickets.length);
-        pool.addHeldBack(item.tickets.length);
+        pool.addOffSale(item.tickets.length);
       }
       return { event, tickets: tickets.filter((number) => !pool.withheld.has(number)) };
     });
@@ -273,7 +267,7 @@ export class Reserves {
     // Replace the array instead of changing it, because the results of earlier commands still refer to it.
     item.tickets = item.tickets.filter((number) => !shouldRemove(number));
     if (state === 'open') this.pool(item.event).addLent(-removed.length);
-    else this.pool(item.event).addHeldBack(-removed.length);
+    else this.pool(item.event).addOffSale(-removed.length);
     return removed;
   }
 

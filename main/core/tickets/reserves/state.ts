@@ -1,6 +1,6 @@
 import type { Inventory } from '../events/pool';
 import type { Saved, SnapshotHeader } from '../snapshotHeader';
-import type { HeldBack } from './frozen';
+import type { Frozen } from './frozen';
 import { Reserves } from './reserves';
 
 /** The withheld numbers are not here, but in each event's `Pool`, which keeps them from becoming free. */
@@ -17,14 +17,14 @@ export interface ReservesReader {
       | 'alarms'
       | 'isRecent'
       | 'get'
-      | 'listHeldBy'
+      | 'listLentTo'
       | 'findByTicket'
-      | 'findHeldBack'
+      | 'findFrozen'
       | 'findNewestId'
       | 'computeFairShares'
       | 'state'
     >
-  > & { readonly heldBack: Readonly<Pick<HeldBack, 'all' | 'get' | 'find' | 'findReaching' | 'view'>> };
+  > & { readonly frozen: Readonly<Pick<Frozen, 'all' | 'get' | 'find' | 'findReaching' | 'view'>> };
 }
 
 export function restoreReserves({ reserves }: SnapshotHeader, inventory: Inventory): ReservesState {

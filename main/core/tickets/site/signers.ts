@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import type { TicketCode } from '../../../../shared/domain/gate/codes';
-import type { HeldBackReserve } from '../../../../shared/domain/reserves/reserves';
+import type { FrozenReserve } from '../../../../shared/domain/reserves/reserves';
 import type { KeyState } from '../../../../shared/domain/site/keys';
 import type { StateReader } from '../handler';
 import { type Refused, refuse } from '../refusals';
@@ -26,7 +26,7 @@ export function findSignerStanding({ roster }: StateReader, kiosk: KioskId): Sig
  *
  * Whoever has the disk of a retired or stolen kiosk can sign anything, and knows the earlier secrets. So such a signature is believed only
  * where the log bears it out. The two differ in one thing: a retired kiosk is still believed for the numbers of its unsettled reserve,
- * and for those that were held back when a recovery left it behind.
+ * and for those that were frozen when a recovery left it behind.
  * @param standing the signer's standing, if the caller knows more than the log
  */
 export function checkSigner(
@@ -37,9 +37,9 @@ export function checkSigner(
 ): Refused | null {
   const sale = state.sales.findReported(code) ?? state.sales.find(code.sale);
   const reserve = state.reserves.get(deriveReserveId(code.sale));
-  const heldBack = findHeldBackReserve(state, code);
-  if (heldBack !== undefined && (standing === 'trusted' || (standing === 'retired' && heldBack.kiosks.includes(signer)))) return null;
-  if (heldBack === undefined && sale === null && standing !== 'stolen' && state.logTags.isLost(code.sale))
+  const frozen = findFrozenReserve(state, code);
+  if (frozen !== undefined && (standing === 'trusted' || (standing === 'retired' && frozen.kiosks.includes(signer)))) return null;
+  if (frozen === undefined && sale === null && standing !== 'stolen' && state.logTags.isLost(code.sale))
     return refuse('admit', 'unknown_sale', 'sale_lost', code.sale, code.number);
   if (standing === 'trusted') {
     const holder = sale === null ? (reserve?.kiosk ?? signer) : signer;
@@ -54,14 +54,14 @@ export function checkSigner(
     : refuse('admit', 'bad_code', 'ticket_of_retired', signer);
 }
 
-/** Returns a recovery's reserve if a ticket may be from a sale that was lost: its number is held back, and the log does not know the ticket. */
-export function findHeldBackReserve(state: StateReader, ticket: Omit<TicketCode, 'secret'>): HeldBackReserve | undefined {
+/** Returns a recovery's reserve if a ticket may be from a sale that was lost: its number is frozen, and the log does not know the ticket. */
+export function findFrozenReserve(state: StateReader, ticket: Omit<TicketCode, 'secret'>): FrozenReserve | undefined {
   const { sale: id, event, number } = ticket;
-  const heldBack = state.reserves.findHeldBack(event, number);
-  if (heldBack === undefined || state.reserves.findByTicket(event, number)?.id === deriveReserveId(id)) return undefined;
+  const frozen = state.reserves.findFrozen(event, number);
+  if (frozen === undefined || state.reserves.findByTicket(event, number)?.id === deriveReserveId(id)) return undefined;
   // The log may have another sale with this id, if the recovery has committed a proposal that the old majority never chose.
   const sale = state.sales.find(id);
-  return sale === null || findTicketIndex(sale, event, number) === -1 ? heldBack : undefined;
+  return sale === null || findTicketIndex(sale, event, number) === -1 ? frozen : undefined;
 }
 
 /** Reports whether the log allows that `signer` printed this code before it left the site. */

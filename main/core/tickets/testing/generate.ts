@@ -200,7 +200,7 @@ export class LogGenerator {
       category: ['adult', 'child'],
       permissions: ['clerks'],
       package: [...shop.packages.keys()],
-      reserve: [random.chance(0.8) ? reserve?.id : pickFrom(reserves.heldBack.all)?.id],
+      reserve: [random.chance(0.8) ? reserve?.id : pickFrom(reserves.frozen.all)?.id],
       withheld: shop.events().flatMap(({ withheld = [] }) => withheld.map(({ id }) => id)),
       ranges: numbers,
       log: ['0123456789abcdef'],

@@ -937,7 +937,7 @@ export class Model {
         ticket.returned = true;
         if (this.isUsed(sale.id, ticket)) continue;
         this.category(ticket).sold -= 1;
-        if (!isReleased(index)) this.event(ticket).holdBack(ticket.number);
+        if (!isReleased(index)) this.event(ticket).freeze(ticket.number);
       }
       const drawer = this.shifts.get(status === 'void' ? shift : sale.shift);
       if (drawer?.open) drawer.cash += cash() - cashBefore;

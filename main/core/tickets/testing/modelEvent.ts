@@ -48,7 +48,7 @@ export class ModelEvent {
   private lifted: { readonly salesEnd: number; readonly at: number } | null = null;
   /** Maps each sold ticket number to the id of its sale. */
   readonly sold = new Map<number, string>();
-  /** Maps each lent ticket number to the id of its reserve. This includes numbers that stay held back after their reserve has ended. */
+  /** Maps each lent ticket number to the id of its reserve. This includes numbers that stay frozen after their reserve has ended. */
   readonly lent = new Map<number, string>();
   /** The numbers in doubt, by the id under which they are withheld. They are never free, wherever else they are. */
   readonly doubts = new Map<string, ModelDoubt>();
@@ -131,7 +131,7 @@ export class ModelEvent {
       return 'sold_twice';
     }
     const { capacity, highest } = this;
-    // A number above the highest one brings back those in between, which are held back.
+    // A number above the highest one brings back those in between, which are frozen.
     for (let between = highest + 1; between < number; between += 1) this.lent.set(between, '');
     this.capacity += this.gaps.delete(number) ? 1 : Math.max(0, number - highest);
     this.lent.delete(number);
@@ -150,7 +150,7 @@ export class ModelEvent {
   }
 
   /** Takes the number of a refunded ticket out of its sale, without putting it on sale. */
-  holdBack(number: number): void {
+  freeze(number: number): void {
     this.free(number);
     if (!this.sold.has(number)) this.lent.set(number, '');
   }

@@ -80,7 +80,7 @@ it.each(CASES)('whoever obeys the notes sells a number of a lost reserve again o
 
   const { reserves, inventory } = site.shop;
   const advice = lines.flatMap((line) => [...line.matchAll(/enter (\d+) or (higher|lower).* write off reserve (\S+)/g)]);
-  const toWriteOff = [known, ...reserves.heldBack.view()];
+  const toWriteOff = [known, ...reserves.frozen.view()];
   // Either order must do.
   for (const { id } of isCertain ? toWriteOff : toWriteOff.toReversed()) {
     const [, upTo = 0, end] = advice.find((match) => match[3] === id.replaceAll('.', '-')) ?? [];

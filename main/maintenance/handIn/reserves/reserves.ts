@@ -97,10 +97,10 @@ function traceUnsold(shop: ShopReader, event: string, number: number): Pick<Miss
   const state = 'not on sale';
   if (shop.inventory.get(event)?.withheld.has(number)) return { state };
   // A lent number that a recovery's reserve reaches passes to that one, whatever its own write-off says.
-  const heldBack = shop.reserves.findHeldBack(event, number);
-  if (heldBack !== undefined) {
-    const { first, downward } = heldBack.items.find((item) => item.event === event)!;
-    return { state, writeOff: { reserve: heldBack.id, upTo: Math.max(number, first), downward } };
+  const frozen = shop.reserves.findFrozen(event, number);
+  if (frozen !== undefined) {
+    const { first, downward } = frozen.items.find((item) => item.event === event)!;
+    return { state, writeOff: { reserve: frozen.id, upTo: Math.max(number, first), downward } };
   }
   const lent = shop.reserves.findByTicket(event, number);
   return lent === undefined || lent.state === 'stolen'

@@ -7,7 +7,7 @@ import { findCaseTwin, findTwiceNamed } from '../../../../shared/domain/names';
 import { supports } from '../../../../shared/domain/site/features';
 import type { EventSpec } from '../../../../shared/domain/site/site';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
-import type { Pool } from '../../../core/tickets';
+import type { PoolReader } from '../../../core/tickets';
 import { getVenueSettings } from '../../status/status';
 import { copyFields, type Handler, isTyped } from '../handler';
 import { addEventDetails, addListsLacking } from './eventDetails';
@@ -18,14 +18,14 @@ export const event: Handler<'event'> = {
     return mistake && refusalFactory('event', requestId)('not_allowed', mistake);
   },
   build({ doubleheader: _, ...request }, base, { engine }) {
-    const realigns = request.action.kind !== 'create' && supports(engine.shop, 'realigning');
-    return { ...copyFields(request, base), ...(realigns && { realigns }) };
+    const hasFollowUps = request.action.kind !== 'create' && supports(engine.shop, 'eventFollowUps');
+    return { ...copyFields(request, base), ...(hasFollowUps && { realigns: true as const }) };
   },
   amend: (response, request, deps, actor) =>
     isTyped(actor) ? addEventDetails(addListsLacking(response, request, deps), request, deps.engine) : response,
 };
 
-function findMistake({ action, doubleheader }: EventRequest, pools: readonly Pool[], timeZone: string): MessageFields | null {
+function findMistake({ action, doubleheader }: EventRequest, pools: readonly PoolReader[], timeZone: string): MessageFields | null {
   // A calendar's import has asked the manager already.
   const checkUntimed = (game: Game, isKnown = (_: Game) => false) => {
     if (doubleheader || game.uid !== undefined) return null;
@@ -67,7 +67,7 @@ function checkNames({ name, categories = [] }: { [Key in 'name' | 'categories']?
 type Game = Pick<EventSpec, 'id' | 'name' | 'starts' | 'allDay' | 'uid'>;
 
 /** A second event for one game would be a second pool for one ground. A calendar that lists two games alike means two. */
-function checkUnique(game: Game, pools: readonly Pool[]): MessageFields | null {
+function checkUnique(game: Game, pools: readonly PoolReader[]): MessageFields | null {
   const twin = pools.find(
     ({ spec, isCancelled }) => !isCancelled && isSameGame(game, spec) && (game.uid === undefined || spec.uid === undefined),
   );

@@ -13,7 +13,7 @@ import { formatClockTime, formatNumericDate } from '../../../../shared/i18n/form
 import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
 import { formatGuest } from '../../../../shared/terminal/gate/admit';
-import { commandFingerprint, deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot } from '../../../core/tickets';
+import { commandFingerprint, deriveReserveId, findFrozenReserve, hasUnknownSecret, parseSaleSlot } from '../../../core/tickets';
 import { verifyCode } from '../../../io/site/ticketCode';
 import { final, refusedHere } from '../../outbox/attempt';
 import { getVenueSettings, listGuestLists } from '../../status/status';
@@ -122,7 +122,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const shop = deps.engine.shop;
-  const isKnown = shop.sale(sale) !== null || (shop.reserves.get(deriveReserveId(sale)) ?? findHeldBackReserve(shop, ticket)) !== undefined;
+  const isKnown = shop.sale(sale) !== null || (shop.reserves.get(deriveReserveId(sale)) ?? findFrozenReserve(shop, ticket)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the sale was never made.
   if (!isKnown && parseSaleSlot(sale) <= shop.applied) return refuse('unknown_sale', messageFields('never_made', sale));

@@ -252,7 +252,7 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
   });
 
-  it('admits one person for each held-back number, if a kiosk that was left behind has signed it', async () => {
+  it('admits one person for each frozen number, if a kiosk that was left behind has signed it', async () => {
     const site = runSite((office) =>
       office.apply({ ...recovery([{ event: 'match', n: 1 }]), members: [member(2)], keys: [toKey(3, 'retired')] }),
     );
@@ -270,7 +270,7 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     for (const signer of [1, 2]) expect(await gate.scan(sign({ ...ticket, number: 90 }, signer))).toBe('sale_lost');
   });
 
-  it('does with a held-back ticket of a stolen kiosk what the window says', async () => {
+  it('does with a frozen ticket of a stolen kiosk what the window says', async () => {
     const site = runSite((office) => {
       office.apply({ ...recovery([{ event: 'match', n: 1 }]), members: [member(2)] });
       office.execute({ op: 'stolen', kiosk: 2, kiosks: [1] });

@@ -23,8 +23,8 @@ export const shift: Handler<'shift'> = {
       earlier?.kind === action.kind && (isDone || canonicalJson({ ...action, shift: earlier.shift }) === canonicalJson(earlier));
     const shift = action.shift ?? (isRepeat ? earlier.shift : ownShift);
     if (shift === undefined) return refuse('no_shift', messageFields('no_open_shift'));
-    const isHeldUp = action.kind === 'close' && shift === ownShift && deps.cards.hasOpenSale;
-    if (isHeldUp && !isDone) return refuse('not_allowed', messageFields('card_open'));
+    const mustWait = action.kind === 'close' && shift === ownShift && deps.cards.hasOpenSale;
+    if (mustWait && !isDone) return refuse('not_allowed', messageFields('card_open'));
     if (action.kind !== 'close') return { op: 'shift', ...base, action: { ...action, shift } };
     const checks = resolveChecks(deps.engine.shop, { shift, checks: action.checks }, 'shift', base.requestId);
     return 'ok' in checks ? checks : { op: 'shift', ...base, action: { kind: 'close', shift, counted: action.counted, ...checks } };

@@ -15,7 +15,7 @@ import {
 import { findTwiceListed } from '../../../../shared/domain/sales/passNames';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
-import { checkOnSale, listEventNumbers, type Pool, type ShopReader, unknownEventMessage } from '../../../core/tickets';
+import { checkOnSale, listEventNumbers, type PoolReader, type ShopReader, unknownEventMessage } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 
 type ListFields = Omit<PassListPreviewRequest, 'op'> & { readonly op: string };
@@ -102,14 +102,14 @@ function listIssuedPasses(shop: ShopReader, event: string): IssuedPass[] {
 }
 
 /** Counts the reserves that a sale can recall. Those of a kiosk that does not answer would stop the import halfway. */
-function countSeats(pool: Pool, engine: EngineReader): number {
+function countSeats(pool: PoolReader, engine: EngineReader): number {
   const { shop } = engine;
   const recallable = shop.reserves.open.filter((reserve) => engine.isHolderReachable(reserve));
   return recallable.reduce((sum, reserve) => sum + listEventNumbers(reserve, pool.spec.id).length, pool.available);
 }
 
 /** Returns how many tickets a price's quota allows after the refunds, of which some may be of other prices. */
-function countQuota(shop: ShopReader, pool: Pool, category: string, refunds: readonly SaleTickets[]): number {
+function countQuota(shop: ShopReader, pool: PoolReader, category: string, refunds: readonly SaleTickets[]): number {
   const categoryIndex = pool.indexOf(category);
   const left = pool.remainingQuota(categoryIndex);
   if (left === null) return Number.POSITIVE_INFINITY;

@@ -29,8 +29,9 @@ export const cancel: Handler<'cancel'> = {
     const outcome = await submitter.send(command);
     // The ledger allows no cancellation of a sale from the reserve before that is reported: it would hit the abandoned first attempt. So
     // wait for the report, unless that has given the sale another request id.
-    const isHeldUp = outcome.kind === 'applied' && outcome.fromLedger && !outcome.result.ok && outcome.result.reason === 'not_allowed';
-    const sale = isHeldUp ? engine.lookUp(command.target).offline?.sale : null;
+    const isRefusedOffline =
+      outcome.kind === 'applied' && outcome.fromLedger && !outcome.result.ok && outcome.result.reason === 'not_allowed';
+    const sale = isRefusedOffline ? engine.lookUp(command.target).offline?.sale : null;
     const mustWait = sale && (engine.shop.sales.findReported(sale) ?? sale).requestId === sale.requestId;
     const isPrinted = outcome.kind === 'applied' && !outcome.result.ok && outcome.result.reason === 'printed';
     const refund = isPrinted ? await refundUnpaid(command, deps) : null;

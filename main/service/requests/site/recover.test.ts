@@ -16,7 +16,7 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
     self: { id: 1 },
     files: { site: { site: 'test' } },
     engine: {
-      shop: { events: () => events, reserves: { heldBack: { view: () => [] } } },
+      shop: { events: () => events, reserves: { frozen: { view: () => [] } } },
       problem: null,
       otherLog: null,
       rehearseRecovery() {},

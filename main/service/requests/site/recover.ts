@@ -48,7 +48,7 @@ export async function handleRecover({ site, unseen = [], nothingSince }: Recover
   // Reconnect to all peers, because the log's id is part of the handshake.
   deps.links.relink();
   if (!(await driver.saveCommitIndex(DEFAULT_REQUEST_TIMEOUT_MS))) return refuse('timeout', messageFields('recovery_not_saved'));
-  const reserve = engine.shop.reserves.heldBack.view().find(({ id }) => splitId(id).tag === tag);
+  const reserve = engine.shop.reserves.frozen.view().find(({ id }) => splitId(id).tag === tag);
   const heldBack = reserve?.items.map(({ event, n }) => ({ event, n }));
   return { ok: true, op: 'recover', generation, away: unreachableKiosks, ...(heldBack && { heldBack }) };
 }

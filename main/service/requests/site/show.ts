@@ -5,7 +5,7 @@ import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/
 import { sortByDate } from '../../../../shared/domain/events/eventTimes';
 import { toEnglish } from '../../../../shared/i18n/messages';
 import { createClientRefusal } from '../../../io/client/connection';
-import { listHeldBack, listReserveAlarms, listReserves } from '../../status/reserveViews';
+import { listFrozen, listReserveAlarms, listReserves } from '../../status/reserveViews';
 import type { HandlerDeps } from '../handler';
 
 /** A page of `show` ends once it has this many commands, because a larger page would block the kiosk for too long. */
@@ -28,7 +28,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps, caller
   const from = Math.max(1, history.firstSlot, request.from ?? lastSlot - limit + 1);
   const events = sortByDate(shop.events(), engine.siteTime).filter((event) => request.event === undefined || event.id === request.event);
   const reserves = listReserves(driver);
-  const heldBack = listHeldBack(shop);
+  const heldBack = listFrozen(shop);
   const alarms = listReserveAlarms(shop, reserves).map(toEnglish);
   const state = {
     events,

@@ -91,7 +91,7 @@ it.each<[string, (other: TestLog) => unknown, object]>([
   expect(site.shop.applied).toBeGreaterThan(applied);
 });
 
-it('held-back tickets count as unsold if the machine has nothing to hand in', async () => {
+it('frozen tickets count as unsold if the machine has nothing to hand in', async () => {
   const { site, startOver } = fork();
   site.apply(recovery([{ event: 'match', n: 5 }]));
   site.shop.roster.add([fakeKey(3, 'retired')], 3);
@@ -127,7 +127,7 @@ it.each([
   ['incarnation2', 0, true],
   ['incarnation9', 0, false],
   [undefined, 0, false],
-])("a voter's hand-in counts only if its data are those that voted (%s, %i held back)", async (incarnation, n, counts) => {
+])("a voter's hand-in counts only if its data are those that voted (%s, %i frozen)", async (incarnation, n, counts) => {
   const { site, startOver } = fork();
   site.apply(n === 0 ? recovery() : recovery([{ event: 'match', n }]));
   site.shop.roster.add([fakeKey(2, 'retired')], 3);
@@ -191,7 +191,7 @@ it.each<[string, (site: TestLog) => unknown, boolean]>([
 it.each([
   ['nobody', null, undefined, true],
   ['another kiosk, and are withheld', 1, undefined, true],
-  ['another kiosk, and are held back', 1, [{ event: 'match', n: 5 }], true],
+  ['another kiosk, and are frozen', 1, [{ event: 'match', n: 5 }], true],
 ])(
   "a reserve counts as unsold only if that frees no other kiosk's tickets: its numbers went to %s",
   async (_what, heir, unseen, counts) => {

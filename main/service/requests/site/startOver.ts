@@ -153,7 +153,7 @@ async function takeHandIn(
     (voted === undefined || voted === old.incarnation) &&
     report.warnings.length === 0 &&
     !report.uncertain?.sales &&
-    (reserves.heldBack.view().length === 0 || accountsForHeldBack(whole.keys, deps.engine.shop)) &&
+    (reserves.frozen.view().length === 0 || accountsForFrozen(whole.keys, deps.engine.shop)) &&
     leftOut.distrusted === undefined &&
     !wouldFreeMissing(deps.engine.shop, old.kiosk, missing) &&
     (handIn.ledgers.length > 0 || !needsLedger);
@@ -180,7 +180,7 @@ function toReserveNotes(missing: readonly MissingReserve[]): Pick<StartedOver, '
  * Reports whether a hand-in tells all that its kiosk has known of the entries that a recovery has lost. It does not if it names a
  * kiosk whose hand-in the site will not wait for. Keys enter the log only with a sale.
  */
-function accountsForHeldBack(keys: HandIn['keys'], shop: ShopReader): boolean {
+function accountsForFrozen(keys: HandIn['keys'], shop: ShopReader): boolean {
   const isKnownHere = (kiosk: KioskId) => findKey(keys, kiosk)?.enrolment.link === findKey(shop.roster.keys, kiosk)?.enrolment.link;
   return keys.every(({ enrolment }) => isKnownHere(enrolment.kiosk));
 }

@@ -15,7 +15,7 @@ import type { HandlerDeps } from '../handler';
 export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusResponse {
   const replica = deps.driver.view();
   const { view } = deps.feed;
-  const { role, leader, ballot, problem, reason, kiosks, warnings, site, reserves, heldBack, reserve } = view;
+  const { role, leader, ballot, problem, reason, kiosks, warnings, site, reserves, frozen, reserve } = view;
   const withheld = groupWithheld(view.events);
   const incidents = view.incidents.map((incident) => {
     const { title, detail } = describeIncident(incident, texts.incidents, (id) => id);
@@ -59,7 +59,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     warnings: [...warnings, ...faults.map(describeFault)].map(toEnglish),
     ...(incidents.length === 0 ? {} : { incidents }),
     ...(reserves.length === 0 ? {} : { reserves }),
-    ...(heldBack.length === 0 ? {} : { heldBack }),
+    ...(frozen.length === 0 ? {} : { heldBack: frozen }),
     ...(withheld.length === 0 ? {} : { withheld }),
     ...(reserve === null ? {} : { reserve }),
     ...(request.checks ? { checks: listLocalChecks(view, Date.now() - view.clockOffMs, texts) } : {}),

@@ -34,6 +34,7 @@ export const event: CommandHandler<EventCommand> = {
     }
     const pool = inventory.get(action.event);
     if (pool === undefined) return refuseUnknownEvent('event', action.event, inventory.ids);
+    const { bringsHoldsForward, freesListPlaces } = readFollowUps(command);
     switch (action.kind) {
       case 'cancel':
         pool.cancel();
@@ -56,17 +57,22 @@ export const event: CommandHandler<EventCommand> = {
         break;
       case 'change': {
         const { capacity } = pool.spec;
-        const refusal = checkCapacity(state, command, pool, action.capacity) ?? applyChange(pool, action, command.realigns);
+        const refusal = checkCapacity(state, command, pool, action.capacity) ?? applyChange(pool, action, bringsHoldsForward);
         if (refusal !== null) return refusal;
         if (pool.spec.capacity !== capacity) state.reserves.endCapacityAlarms(action.event);
         break;
       }
     }
-    if (!pool.isCancelled) followLists(state, action.event, command.realigns === true && pool.revalidation !== undefined);
+    if (!pool.isCancelled) followLists(state, action.event, freesListPlaces && pool.revalidation !== undefined);
     inventory.updateDeadline();
     return { ok: true, op: 'event', event: action.event, slot };
   },
 };
+
+/** Says what else follows a change of an event. The log stores both rules in one flag, which older entries lack. */
+function readFollowUps({ realigns }: EventCommand) {
+  return { bringsHoldsForward: realigns === true, freesListPlaces: realigns === true };
+}
 
 type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 
@@ -83,7 +89,7 @@ function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity
 }
 
 /** Changes an event atomically. Returns null on success, or a refusal if any of the changes is not allowed. */
-function applyChange(pool: Pool, action: EventChange, realigns = false): CommandResult | null {
+function applyChange(pool: Pool, action: EventChange, bringsHoldsForward: boolean): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices = [], quotas = [], idChecks } = action;
   const duplicate = findDuplicateId(categories ?? []);
   if (duplicate !== null) return refuse('event', 'not_allowed', 'category_twice', duplicate);
@@ -108,7 +114,7 @@ function applyChange(pool: Pool, action: EventChange, realigns = false): Command
   if (name !== undefined) pool.configure({ name });
   if (action.uid !== undefined) pool.configure({ uid: action.uid });
   const allDay = starts === undefined ? {} : { allDay: starts === null ? null : (action.allDay ?? null) };
-  if (realigns && typeof starts === 'string') bringHoldsForward(pool, starts, action.allDay);
+  if (bringsHoldsForward && typeof starts === 'string') bringHoldsForward(pool, starts, action.allDay);
   if (times.length > 0) pool.setTimes({ ...Object.fromEntries(times), ...allDay });
   if (action.reentry !== undefined) pool.configure({ reentry: action.reentry });
   if (action.keep !== undefined) pool.setReserveLimit(action.keep);

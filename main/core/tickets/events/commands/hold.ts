@@ -5,7 +5,7 @@ import { checkOnSale, refuse, refuseUnknownEvent, refuseUnknownHold } from '../.
 import { checkAvailability, recallIfNeeded } from '../../reserves/commands/recall';
 import { MAX_HOLDS } from '../holds';
 
-/** Sets tickets aside for a customer until a deadline, changes such a hold, or releases it. */
+/** Holds tickets for a customer until a deadline, changes such a hold, or releases it. */
 export const hold: ChoosingHandler<HoldCommand, { readonly event: string }> = {
   // The fingerprint omits the hold's end time, because a retry may resolve a time such as `18:30` to a different day.
   fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for, action.replaces ?? null]),

@@ -74,17 +74,17 @@ function createEvent({ inventory }: State, id: string, facts: readonly Fact[]): 
   return true;
 }
 
-/** Lowers a capacity as far as it can. After the free numbers, it removes the highest that a recovery has held back. */
+/** Lowers a capacity as far as it can. After the free numbers, it removes the highest that a recovery has frozen. */
 function resize(state: State, pool: Pool, capacity: number): boolean {
   const { id } = pool.spec;
-  const { heldBack } = state.reserves;
+  const { frozen } = state.reserves;
   const countFree = () => countNumbers(pool.state().free);
   const shortage = pool.spec.capacity - capacity - countFree();
   if (shortage > 0) {
-    const ranges = heldBack.all.flatMap(({ items }) => items.flatMap((item) => (item.event === id ? item.ranges : [])));
+    const ranges = frozen.all.flatMap(({ items }) => items.flatMap((item) => (item.event === id ? item.ranges : [])));
     const unused = ranges.flatMap(expandRange).filter((number) => !wasAdmittedUnreported(state, id, number) && !pool.withheld.has(number));
     const numbers = unused.sort((a, b) => a - b).slice(-shortage);
-    pool.release(numbers.filter((number) => heldBack.removeSoldNumber(id, number)));
+    pool.release(numbers.filter((number) => frozen.removeSoldNumber(id, number)));
   }
   pool.resize(Math.max(capacity, pool.spec.capacity - countFree()));
   state.reserves.endCapacityAlarms(id);

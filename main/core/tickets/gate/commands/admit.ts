@@ -21,7 +21,7 @@ import {
   selectTickets,
   toTicketSaleId,
 } from '../../sales/sales';
-import { checkSigner, findHeldBackReserve, findSignerStanding } from '../../site/signers';
+import { checkSigner, findFrozenReserve, findSignerStanding } from '../../site/signers';
 import type { TicketKey } from '../admissions';
 import { listEventIds } from '../guestLists';
 import {
@@ -255,13 +255,13 @@ function findTicketOffline(
   // admits one person.
   const isOlderScan = ({ secret }: AdmitCommand) =>
     secret !== undefined && secret !== scan.secret && (isUnknownCode || secrets.slice(0, -1).includes(secret));
-  // Whoever has a retired kiosk's disk can sign a number of its reserve, or one that is held back, with any sale id and any secret. The
+  // Whoever has a retired kiosk's disk can sign a number of its reserve, or one that is frozen, with any sale id and any secret. The
   // number still admits only one.
-  const isHeldBack = state.reserves.findHeldBack(event, number) !== undefined && lookup.ok && lookup.resultFields.unreported;
+  const isFrozen = state.reserves.findFrozen(event, number) !== undefined && lookup.ok && lookup.resultFields.unreported;
   const isFromRetiredReserve = secrets.length === 0 && signer !== undefined && findSignerStanding(state, signer) === 'retired';
   const isSameTicket = (other: AdmitCommand) =>
     isFromRetiredReserve ? deriveReserveId(other.sale!) === deriveReserveId(sale) : other.sale === sale && !isOlderScan(other);
-  return [lookup, isHeldBack ? earlierScans : earlierScans.filter(isSameTicket)];
+  return [lookup, isFrozen ? earlierScans : earlierScans.filter(isSameTicket)];
 }
 
 function isOfSale<S extends Scan>(scan: S): scan is S & SaleScan {
@@ -285,7 +285,7 @@ function toAdmitResult({ pool, resultFields, scans }: FoundTicket, scan: Scan, s
  */
 export function hasUnknownSecret(state: StateReader, { sale, event, number, secret }: Pick<SaleScan, keyof TicketCode>): boolean {
   if (secret === undefined || state.sales.findReported({ sale, secret }) !== null) return false;
-  if (findHeldBackReserve(state, { sale, event, number }) !== undefined) return false;
+  if (findFrozenReserve(state, { sale, event, number }) !== undefined) return false;
   return !state.ticketSecrets({ sale, event, number }).includes(secret);
 }
 
@@ -380,7 +380,7 @@ function findListCode(state: StateReader, scan: Scan, ownScans: readonly OwnScan
 /** Looks up a scanned ticket, and refuses it if it was never sold or its code was replaced. */
 function findTicket(state: StateReader, scan: SaleScan, readSales?: ReadSales): FoundTicket | Refused {
   const { sale: id, event, number, secret = 0 } = scan;
-  if (findHeldBackReserve(state, scan) !== undefined) return toUnreportedTicket(state, scan);
+  if (findFrozenReserve(state, scan) !== undefined) return toUnreportedTicket(state, scan);
   const sale = readSales?.get(secret) ?? state.sales.findReported({ sale: id, secret }) ?? state.sales.find(id);
   readSales?.set(secret, sale);
   if (sale === null) return findUnreportedTicket(state, scan);

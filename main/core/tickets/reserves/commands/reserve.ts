@@ -8,7 +8,7 @@ import type { CommandResult } from '../../../../../shared/commands/results.forma
 import { getSalesEndTime } from '../../../../../shared/domain/events/eventTimes';
 import { groupByPackage } from '../../../../../shared/domain/events/packages';
 import {
-  type HeldBackReserve,
+  type FrozenReserve,
   type ReconciliationNote,
   type Reserve,
   type ReserveSale,
@@ -26,7 +26,7 @@ import { listReleasedIndexes, recordHistory } from '../../sales/commands/handIn'
 import { cancel, isUsed } from '../../sales/commands/reversal';
 import { SaleMatcher } from '../../sales/saleRow';
 import { computeTotal, findTicketIndex, formatSaleId, hasSameItems, type Sale, toSoldItems } from '../../sales/sales';
-import { toHeldBackView } from '../frozen';
+import { toFrozenView } from '../frozen';
 import { deriveReserveId, listEventNumbers, listReserveNumbers } from '../reserves';
 
 /** Lends a reserve to a kiosk. The kiosk must be a member, and must not have been reported as stolen. */
@@ -51,8 +51,8 @@ export const lend: CommandHandler<LendCommand> = {
 export const writeOff: CommandHandler<WriteOffCommand> = {
   fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
   apply(state, { reserve: id, soldUpTo }, slot) {
-    const heldBackReserve = state.reserves.heldBack.get(id);
-    if (heldBackReserve !== undefined) return writeOffHeldBack(state, heldBackReserve, soldUpTo, slot);
+    const frozenReserve = state.reserves.frozen.get(id);
+    if (frozenReserve !== undefined) return writeOffFrozen(state, frozenReserve, soldUpTo, slot);
     const reserve = state.reserves.get(id);
     const isStolen = soldUpTo === 'stolen';
     if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
@@ -84,26 +84,26 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
   },
 };
 
-/** Writes off what a recovery has held back. The last number sold is the lowest one if the old log sold the highest first. */
-function writeOffHeldBack(state: State, reserve: HeldBackReserve, soldUpTo: WriteOffCommand['soldUpTo'], slot: Slot): CommandResult {
+/** Writes off what a recovery has frozen. The last number sold is the lowest one if the old log sold the highest first. */
+function writeOffFrozen(state: State, reserve: FrozenReserve, soldUpTo: WriteOffCommand['soldUpTo'], slot: Slot): CommandResult {
   const { reserves } = state;
   if (reserve.state === 'written_off' && soldUpTo !== 'stolen') {
     const findReach = (event: string) => reserve.items.find((item) => item.event === event)?.reach ?? ([0, 0] as const);
     const freed = soldUpTo.find(({ event, upTo }) => upTo > 0 && !isInRange(upTo, findReach(event)));
     if (freed !== undefined) return refuse('write-off', 'not_allowed', 'write_off_only_frees', freed.event, freed.upTo);
   }
-  const plan: [HeldBackReserve['items'][number], number][] = [];
+  const plan: [FrozenReserve['items'][number], number][] = [];
   let count = 0;
-  for (const { event, downward, n, last } of toHeldBackView(reserve).items) {
+  for (const { event, downward, n, last } of toFrozenView(reserve).items) {
     const item = reserve.items.find((other) => other.event === event)!;
     const upTo = soldUpTo === 'stolen' ? null : findLastSold(soldUpTo, event, item.first);
     if (upTo === null)
       return refuse('write-off', 'not_allowed', 'write_off_asks', event, item.first, last, downward ? 'lowest' : 'highest');
-    const admitted = listAdmittedUnreported(state, event).filter((number) => reserves.findHeldBack(event, number) === reserve);
+    const admitted = listAdmittedUnreported(state, event).filter((number) => reserves.findFrozen(event, number) === reserve);
     plan.push([item, admitted.reduce((a, b) => (downward && a > 0 ? Math.min(a, b) : Math.max(a, b)), upTo)]);
     count += n;
   }
-  const freed = plan.reduce((sum, [item, lastSold]) => sum + reserves.heldBack.free(item, lastSold), 0);
+  const freed = plan.reduce((sum, [item, lastSold]) => sum + reserves.frozen.free(item, lastSold), 0);
   reserve.state = 'written_off';
   return { ok: true, op: 'write-off', reserve: reserve.id, freed: [], heldBack: [], counts: { freed, heldBack: count - freed }, slot };
 }
@@ -185,7 +185,7 @@ function recordOfflineSale(
   const reserve = reserves.get(deriveReserveId(offlineSale.sale));
   const admissionKeys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) =>
-      reserves.findHeldBack(event, number) !== undefined || (reserves.findByTicket(event, number) ?? reserve) === reserve
+      reserves.findFrozen(event, number) !== undefined || (reserves.findByTicket(event, number) ?? reserve) === reserve
         ? deriveUnreportedKey(state, event, number)
         : null,
     ),
@@ -284,7 +284,7 @@ function markNumberSold(state: State, source: Reserve | undefined, pool: Pool, n
   // What a member has sold from its reserve is not the sale in doubt, whose customer may still turn up.
   const isOtherSale = () => source?.state === 'open' && listEventNumbers(source, pool.spec.id).includes(number);
   if (pool.withheld.isNamed(number) && !isOtherSale() && pool.withheld.onSaleArrived(number)) {
-    pool.addHeldBack(-1);
+    pool.addOffSale(-1);
     return null;
   }
   if (reserves.removeSoldNumber(pool.spec.id, number) || pool.takeIfFree(number)) return null;
@@ -298,7 +298,7 @@ function markNumberSold(state: State, source: Reserve | undefined, pool: Pool, n
     return null;
   };
   const other = findOther();
-  if (other === null) pool.addHeldBack(-1);
+  if (other === null) pool.addOffSale(-1);
   else pool.markSoldTwice(number);
   return other;
 }

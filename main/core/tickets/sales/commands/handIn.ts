@@ -135,7 +135,7 @@ function recordReversal(
   const released = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex) && !unnumbered.includes(ticketIndex));
   for (const { pool, tickets, categoryIndex } of selectTickets(sale, released).items) {
     state.inventory.edit(pool).restock(tickets, categoryIndex);
-    for (const number of tickets) state.reserves.heldBack.add(pool.spec.id, number);
+    for (const number of tickets) state.reserves.frozen.add(pool.spec.id, number);
   }
   if (status === 'cancelled') shifts.subtractSale(sale.shift, toTransaction(sale, currency));
   else if (unpaid) shifts.addUnpaid(sale.shift, toRefund(sale, ticketIndexes, clerk, currency));
