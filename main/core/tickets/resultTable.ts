@@ -2,8 +2,8 @@ import type { Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results.format';
 import type { RequestId } from '../../../shared/domain/ids';
 import { sha256 } from '../../lib/hash';
+import { RequestIndex } from './collections/requestIndex';
 import { measureText, ROW_BYTES_MAX, RowReader, type Rows, RowWriter } from './collections/rows';
-import { RequestIndex } from './sales/requestIndex';
 
 export interface StoredResult {
   /** The command's fingerprint, or its digest if the row had no room for it. Compare it with `hasFingerprint`. */

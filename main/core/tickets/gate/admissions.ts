@@ -1,6 +1,6 @@
 import type { Admission } from '../../../../shared/domain/sales/sales';
+import { RequestIndex } from '../collections/requestIndex';
 import { RowReader, Rows, RowWriter } from '../collections/rows';
-import { RequestIndex } from '../sales/requestIndex';
 
 /** Identifies a ticket by the row of its sale and its zero-based index in that sale. */
 export interface TicketKey {

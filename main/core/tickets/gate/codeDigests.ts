@@ -8,8 +8,8 @@ import type { KioskId } from '../../../../shared/ballot';
 import { CODE_DIGEST_LENGTH } from '../../../../shared/commands/sales/print.format';
 import type { SignedTicket } from '../../../../shared/domain/gate/codes';
 import { sha256 } from '../../../lib/hash';
+import { RequestIndex } from '../collections/requestIndex';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
-import { RequestIndex } from '../sales/requestIndex';
 import type { TicketKey } from './admissions';
 
 /** How many characters at the start of a digest depend on the head alone, so that a gate can look it up. */

@@ -3,9 +3,9 @@ import type { EventList } from '../../../../shared/domain/events/events';
 import { isOver } from '../../../../shared/domain/events/eventTimes';
 import { listEventIds } from '../../../../shared/domain/gate/listEvents';
 import { type GuestList, LIST_DIGEST_LENGTH } from '../../../../shared/domain/gate/lists';
+import { RequestIndex } from '../collections/requestIndex';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
 import type { InventoryReader } from '../events/state';
-import { RequestIndex } from '../sales/requestIndex';
 
 /**
  * A row has the list's position (2 bytes), the flags (1) and the digest, which follows the byte with its length. The row of an alias ends

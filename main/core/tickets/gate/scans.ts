@@ -6,9 +6,9 @@
 import type { Slot } from '../../../../shared/ballot';
 import type { GateAction } from '../../../../shared/commands/gate/admit.format';
 import type { Admission } from '../../../../shared/domain/sales/sales';
+import { RequestIndex } from '../collections/requestIndex';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
 import type { PoolReader } from '../events/pool';
-import { RequestIndex } from '../sales/requestIndex';
 import { RowIndex } from '../sales/rowIndex';
 
 /** A ticket of a sale, or a code of a list, at one event. It has either `sale`, which is the id in its code, or `list`. */

@@ -17,11 +17,11 @@ import { invariant } from '../../../../shared/invariant';
 import type { Replacement } from '../../formats/snapshot';
 import { buildArray } from '../collections/buildArray';
 import { expandRanges, toRanges } from '../collections/ranges';
+import { RequestIndex } from '../collections/requestIndex';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
 import type { Inventory, PoolReader } from '../events/pool';
 import type { LogTags } from '../site/logTags';
 import { findPickedUp, type HandOver } from './pickUps';
-import { RequestIndex } from './requestIndex';
 import { isUndo, markUnpaid, type Reversal } from './reversals';
 import { RowIndex } from './rowIndex';
 import {
