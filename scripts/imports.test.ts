@@ -18,6 +18,17 @@ const MAIN = ROWS.filter((name) => listFoldersOf(name).length === 0);
 const SHARED = ['domain', 'commands', 'terminal', 'api', 'reports'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
+/** The subjects of the shop, and the layers that have a folder for each, with their other folders. */
+const SUBJECTS = [...read('main/README.md').matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name!);
+const LAYERS_BY_SUBJECT = {
+  'main/core/tickets': ['collections'],
+  'main/service/requests': [],
+  'main/reports': ['exports'],
+  'shared/domain': [],
+  'shared/commands': [],
+  'shared/terminal': [],
+};
+
 /** `biome.json` also denies these wings the globals for clocks, timers and the process, and `Math.random`. */
 const PURE = ['paxos', 'core'];
 
@@ -89,6 +100,11 @@ const RULES: readonly Rule[] = [
     files: 'main/(?!core/engine/|simulator/).*',
     never: 'main/core/engine/.+',
   },
+  {
+    why: 'generic code knows no subject',
+    files: 'main/core/tickets/(collections|hashChain\\.ts|resultTable\\.ts)|main/service/requests/(requests|submitter|repeats)\\.ts',
+    never: `${anyOf('main/core/tickets', SUBJECTS)}|main/service/requests/(events|sales|money|gate|clerks|site)`,
+  },
   { why: 'what reaches these folders is already parsed', files: 'main/core/(tickets|engine)', never: 'zod' },
   {
     why: "this folder knows the log's formats, but not how entries are chosen",
@@ -155,6 +171,32 @@ it('every path that a rule restricts or forbids exists', () => {
   expect(paths.filter((pattern) => !new RegExp(`^${pattern}(/|(\\.ts)?$)`, 'm').test(allFiles))).toEqual([]);
 });
 
+it.each(Object.entries(LAYERS_BY_SUBJECT))('every folder of %s is named after a subject', (layer, others) => {
+  const folders = FILES.filter((file) => file.startsWith(`${layer}/`)).flatMap(
+    (file) => /^(\w+)\//.exec(file.slice(layer.length + 1))?.[1] ?? [],
+  );
+  expect(folders).toContain('gate');
+  expect(folders.filter((folder) => ![...SUBJECTS, ...others, 'handIn', 'testing'].includes(folder))).toEqual([]);
+});
+
+it.each(SUBJECTS)('the subject %s has its state, its handlers and its table for hand-ins', (subject) => {
+  const folder = `main/core/tickets/${subject}`;
+  expect(FILES).toEqual(
+    expect.arrayContaining([`${folder}/state.ts`, `${folder}/handIn.ts`, expect.stringContaining(`${folder}/commands/`)]),
+  );
+});
+
+it('no subject in shared has an index, which would make the page load its schemas at start-up', () => {
+  expect(FILES.filter((file) => /^shared\/\w+\/\w+\/index\.ts$/.test(file) && SUBJECTS.includes(file.split('/')[2]!))).toEqual([]);
+});
+
+it('outside the core, only code that replays a log of its own can change a state', () => {
+  const importsState = (file: string) => /\bimport [^;]*\bShopState\b[^;]*;/.test(read(file));
+  const users = FILES.filter((file) => /^main\/(?!core|simulator)/.test(file) && !TEST_CODE.test(file) && importsState(file));
+  expect(users).toContain('main/io/history/dataFolder.ts');
+  expect(users.filter((file) => !/^main\/(maintenance\/(operator|handIn)\/|io\/history\/dataFolder)/.test(file))).toEqual([]);
+});
+
 it('whatever screens share is in the folder of its subject', () => {
   expect(FILES.filter((file) => path.posix.dirname(file) === 'renderer/features')).toEqual([]);
 });
@@ -204,6 +246,8 @@ it.each([
   ['main/core/engine/a.ts', 'zod'],
   ['main/core/engine/a.ts', './testing/a'],
   ['main/core/tickets/gate/a.ts', '../../../paxos'],
+  ['main/core/tickets/collections/a.ts', '../sales/sales'],
+  ['main/service/requests/requests.ts', './money/cashDrawer'],
   ['main/io/storage/a.ts', '../../core/engine'],
   ['main/service/requests/a.ts', '../../core/engine/offline/escrow'],
   ['main/maintenance/operator/a.ts', '../../io/storage/archive'],
@@ -213,6 +257,7 @@ it.each([
   ['shared/a.ts', 'node:fs'],
   ['shared/domain/a.ts', '../commands'],
   ['shared/commands/a.ts', '../calendar/read'],
+  ['shared/commands/sales/a.format.ts', '../../terminal/parsing'],
   ['renderer/ui/a.ts', '../api/call'],
   ['renderer/features/a.ts', '../sell/cart'],
   ['renderer/kiosks/flows/a.tsx', '../../sell/cart'],
