@@ -4,8 +4,8 @@ import type { Command } from '../../../shared/commands';
 import { fakeLookUps } from '../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { ClerkSession } from '../signIn/session';
-import { shift } from './money/shifts';
 import type { HandlerDeps } from './handler';
+import { shift } from './money/shifts';
 import { Requests } from './requests';
 
 it.each(['attendance', 'deposit', 'import', 'list', 'list-preview', 'refunds', 'shifts', 'show', 'trace'])(

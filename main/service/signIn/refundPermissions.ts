@@ -1,4 +1,4 @@
-/** When a refund needs a manager. The `permission` in `shared/commands/sales/void.format.ts` says what any other one needs. */
+/** What the kiosk knows that makes a refund need a manager. `shared/commands/sales/refundPermission.ts` has the rule. */
 
 import type { Request } from '../../../shared/api/requests';
 import type { ClerkContext } from '../../../shared/commands/definition';

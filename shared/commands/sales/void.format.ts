@@ -8,6 +8,7 @@ import { FEATURES } from '../../domain/site/features';
 import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, loggedTicketsSchema, requestedTicketsSchema, requestFields } from '../fields.format';
 import { restoringFields } from './cancel.format';
+import { findRefundPermission } from './refundPermission';
 
 const fields = {
   op: z.literal('void'),
@@ -59,12 +60,7 @@ export interface VoidResponse extends ResponseTo<VoidResult> {
 /** Refunds a sale or some of its tickets, printed or not. */
 export const voidSale = {
   op: 'void',
-  permission: ({ manager, undo, sale, tickets }: VoidRequest, { hasPastTicket }) => {
-    if (manager === true) return 'clerks';
-    if (undo === true) return 'sell';
-    // Tickets of a past game need a manager. Nobody would miss the unused ones, so a clerk could turn them into cash.
-    return hasPastTicket(sale, tickets) ? 'clerks' : 'void';
-  },
+  permission: findRefundPermission,
   refusalPhrase: 'undone',
   getMinVersion: ({ unpaid, restoresHold }: VoidCommand) => (unpaid || restoresHold ? FEATURES.reversals : 1),
   requestSchema,

@@ -1,4 +1,4 @@
-/** What a hand-in does with clerks. */
+/** What a hand-in does with clerks. A row without `judge` enters a change that only the other log has made; see `handIn/row.ts`. */
 import type { Clerk } from '../../../../shared/domain/clerks/clerks';
 import { localized } from '../../../../shared/i18n/messages';
 import { propose } from '../handIn/comparison';
