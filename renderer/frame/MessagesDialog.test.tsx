@@ -60,7 +60,7 @@ const payment = { kind: 'cash', given: 5_000, change: 2_600, rounding: 0 } as co
 const SOLD: Response = { ...APPLIED, ...ITEM, op: 'buy', sale: '4.1', items: [ITEM], total: 2_400, payment, shift: 1, remaining: 9 };
 
 async function open(state: ActionState, command: CommandView, response: Response | null, sale = makeSale()) {
-  const actions: ActionView[] = [{ state, command, response, progress: null, quote: { kind: 'cash', total: 2_400 } }];
+  const actions: ActionView[] = [{ state, command, response, progress: null, quote: { kind: 'cash', total: 2_400, hasHold: false } }];
   const [items, onPrint] = [{ actions, jobs: [], unprinted: [], remoteSales: [] }, vi.fn()];
   const openSales = { version: 1, unprinted: sale.status === 'live' ? [sale] : [], remoteSales: [] };
   kiosk.answer({ sale, openSales, execute: makeRefusal('cancel', 'faulty') });

@@ -6,6 +6,7 @@ import type { EventState } from '../../shared/domain/events/events';
 import { isReferencedKind } from '../../shared/domain/money/bankChecks';
 import { roundToCoins } from '../../shared/domain/money/money';
 import type { Payment } from '../../shared/domain/money/payment';
+import { supports } from '../../shared/domain/site/features';
 import { call, send } from '../api/call';
 import { queryClient, useSaleView, useWholeView } from '../api/queries';
 import { ApprovalDialog } from '../features/actions/ApprovalDialog';
@@ -149,6 +150,7 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
         {messages.result.sale(response.sale)} · {formatTimestamp(command.at, timeZone)} · {findName(clerks, command.clerk)}
       </p>
       {step === 'card' && card.isChanged && !mayPayCash && <p className="note">{texts.noCashNow}</p>}
+      {isTaking && sale.quote.hasHold && !supports(view.update, 'reversals') && <p className="note">{texts.holdNotRestored}</p>}
       {isTaking && logged?.unreported && <p className="note">{texts.notBackInReserve}</p>}
       {step === 'tender' && (
         <CashButtons given={undefined} {...due} isBusy={isSending} onTenderChange={payCash} onKeypad={() => setKeypadOpen(true)} />

@@ -108,8 +108,8 @@ export interface ActionView {
   readonly response: Response | null;
   /** For a membership change, the progress so far. Otherwise null. */
   readonly progress: ProgressResponse | null;
-  /** For a sale: how it is to be paid, and the total in cents that the customer was quoted, if any. */
-  readonly quote?: { readonly kind: PaymentKind; readonly total: number | null };
+  /** For a sale: how it is to be paid, the total in cents that the customer was quoted, if any, and whether it collects a hold. */
+  readonly quote?: { readonly kind: PaymentKind; readonly total: number | null; readonly hasHold: boolean };
   /** For a card sale that is made. */
   readonly card?: CardView;
   readonly answers?: readonly CardAnswer[];

@@ -42,7 +42,9 @@ export class Actions {
         state,
         response,
         progress,
-        ...(command.op === 'buy' && { quote: { kind: command.payment?.kind ?? 'cash', total: command.expects ?? null } }),
+        ...(command.op === 'buy' && {
+          quote: { kind: command.payment?.kind ?? 'cash', total: command.expects ?? null, hasHold: command.hold !== undefined },
+        }),
         ...(card && { card, answers }),
         ...(refusal && { answerRefusal: refusal }),
       };

@@ -221,12 +221,12 @@ it('shows a cancellation only once it is on disk', async () => {
 it('shows what a waiting sale was quoted at', async () => {
   const { actions, startInFlight } = start();
   await startInFlight(BUY);
-  await startInFlight({ ...BUY, requestId: 'card', payment: { kind: 'card' }, expects: 900 });
+  await startInFlight({ ...BUY, requestId: 'held', payment: { kind: 'card' }, expects: 900, hold: '5.1' });
   await startInFlight(PAY_OUT);
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   expect(actions.view(allVisible).actions.map(({ quote }) => quote)).toEqual([
-    { kind: 'cash', total: null },
-    { kind: 'card', total: 900 },
+    { kind: 'cash', total: null, hasHold: false },
+    { kind: 'card', total: 900, hasHold: true },
     undefined,
   ]);
 });

@@ -58,7 +58,7 @@ export function makeAction(requestId: string, order: Order, state: ActionState, 
     state,
     response,
     progress: null,
-    quote: { kind: payment.kind, total },
+    quote: { kind: payment.kind, total, hasHold: false },
     ...(['asking', 'asking_cash', 'refunded'].includes(state) && { card, answers: ['acknowledge', 'payment', 'cancel'] }),
   };
 }

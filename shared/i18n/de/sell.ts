@@ -146,6 +146,7 @@ export const payment: Catalogue['payment'] = {
   cashInstead: 'Doch bar',
   backToCard: 'Zurück zur Karte',
   cancel: 'Verkauf abbrechen',
+  holdNotRestored: 'Bei einem Abbruch gehen die Tickets in den Verkauf: Die Reservierung kommt nicht zurück.',
   notBackInReserve: 'Bei einem Abbruch lassen sich die Tickets erst wieder verkaufen, wenn das Netzwerk zurück ist.',
   cancelSaved: 'Der Verkauf wird abgebrochen, sobald das Netzwerk zurück ist. Sie können weiterverkaufen.',
   notYet: 'Die Karte noch nicht belasten.',

@@ -150,6 +150,7 @@ export const payment = {
   cashInstead: 'Cash instead',
   backToCard: 'Back to the card',
   cancel: 'Cancel the sale',
+  holdNotRestored: 'If you cancel, the tickets go on sale: the hold is not restored.',
   notBackInReserve: 'If you cancel, the tickets can’t be sold again until the network is back.',
   cancelSaved: 'The sale is cancelled as soon as the network is back. Serve the next customer.',
   notYet: 'Don’t take the card yet.',
