@@ -1,7 +1,7 @@
 // A file that is not UTF-8 loses its special letters as it is read. Such a text is refused wherever it would be kept, or would admit somebody.
 
 const REPLACEMENT_CHARACTER = '\uFFFD';
-const NAME_FIELDS = ['name', 'guest', 'place'];
+const NAME_FIELDS = ['name', 'guest', 'place', 'ticketLine'];
 
 export function isGarbled(text: string): boolean {
   return text.includes(REPLACEMENT_CHARACTER);

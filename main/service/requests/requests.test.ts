@@ -64,6 +64,7 @@ it('an undecided `shift close` of another drawer lends its shift only to a reque
 it.each([
   { op: 'hold', action: { kind: 'create', event: 'match', name: 'M\uFFFDller', n: 1 } },
   { op: 'buy', n: 1, guest: 'M\uFFFDller' },
+  { op: 'site', ticketLine: 'M\uFFFDller' },
   { op: 'event', action: { kind: 'create', event: { id: 'derby', name: 'M\uFFFDller' } } },
 ])('`$op` with a name from a file that is not UTF-8 is refused', async (request) => {
   const shop = bootstrapSite();
