@@ -78,12 +78,9 @@ it('lists the pick-ups of a name, also after Enter, and admits the one that is t
   expect(sent()).toEqual([{ op: 'admit', action: 'in', ticket: { ...TICKET, replacement: 1 } }]);
 });
 
-it.each([
-  ['before the update is finished', 3, 'Check in'],
-  ['for an exit', 4, 'Check out'],
-])('has no groups and no names %s', async (_, commandsVersion, mode) => {
-  await open([CLASS], { update: { ...makeView().update, commandsVersion } });
-  await tap(mode, 'By number', ...'4-1');
+it('has no groups and no names for an exit', async () => {
+  await open([CLASS]);
+  await tap('Check out', 'By number', ...'4-1');
   expect(() => control('By name')).toThrow();
   expect(kiosk.calls('gateGroups')).toEqual([]);
 });

@@ -38,7 +38,7 @@ const SITE_TROUBLES: readonly object[] = [
   { problem: 'broken', notSellingCause: { kind: 'problem', said: localized('keyring_not_saved') } },
   {
     events: [{ id: 'cup', name: 'Cup' }],
-    heldBack: [{ id: '7.1', since: 0, state: 'open', items: [{ event: 'cup', n: 1, first: 1, last: 1 }] }],
+    frozen: [{ id: '7.1', since: 0, state: 'open', items: [{ event: 'cup', n: 1, first: 1, last: 1 }] }],
   },
 ];
 /** What kiosk 1 has in its ledger, and what it reports of that. */
