@@ -9,8 +9,8 @@ process.env.XDG_DATA_HOME = process.env.XDG_STATE_HOME;
 const LIVE = '**/*.live.test.ts';
 /** The test that the simulator finds deliberately injected bugs. It is CPU-bound, so it runs alongside the mostly idle live tests. */
 const RED = 'main/simulator/red.test.ts';
-/** Live tests that load the machine, with busy processes or fifteen kiosks. Only the nightly run has them, one at a time after the others. */
-const HEAVY = 'e2e/system/{busy,noVote}.live.test.ts';
+/** Live tests that load the machine, with busy processes, fifteen kiosks or a long log. Only the nightly run has them, one at a time after the others. */
+const HEAVY = 'e2e/system/{busy,noVote,slowLinks}.live.test.ts';
 /** Tests that need a new user, Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
 /** The real page against a real kiosk. The page can start only once in a process. */
@@ -57,12 +57,13 @@ const ISOLATED = [
 
 /** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
 const SLOWEST =
-  /\/(random|red|store|runtime|stories)\.test|(disks|slowLinks|reserves|engine|network|kills|growing|fuzz|walks|cards)\.live|\/components\.ts/;
+  /\/(random|store|runtime|stories)\.test|(disks|reserves|engine|network|kills|growing|fuzz|walks|cards)\.live|\/components\.ts/;
 
-/** Runs the slowest files first, then all files that share workers in one block, because an isolated file would end a shared worker. */
+/** Runs the red variants and the other slowest files first, then all files that share workers in one block, because an isolated file would end a shared worker. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId, project }: TestSpecification) => (SLOWEST.test(moduleId) ? 0 : project.config.isolate ? 2 : 1);
+    const rank = ({ moduleId, project }: TestSpecification) =>
+      moduleId.endsWith(RED) ? -1 : SLOWEST.test(moduleId) ? 0 : project.config.isolate ? 2 : 1;
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }

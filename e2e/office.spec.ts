@@ -8,7 +8,7 @@ import { readWorkbook } from '../main/reports/testing/workbooks';
 import { listPinnedEnrolments } from '../shared/domain/site/site';
 import { parseId } from '../shared/i18n/ticketText';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
-import { expect, onlyInElectron, test } from './harness/cluster';
+import { expect, NIGHTLY, onlyInElectron, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
 import {
   addClerk,
@@ -396,7 +396,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
 });
 
-test('the gate admits a ticket once, says when that was, and recognises invalid codes', async ({ soloSite }) => {
+test('the gate admits a ticket once, says when that was, and recognises invalid codes', NIGHTLY, async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
   await sell(page, 1);
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);

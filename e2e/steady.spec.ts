@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, SEASON_ARGS, test } from './harness/cluster';
+import { expect, NIGHTLY, SEASON_ARGS, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import {
   addClerk,
@@ -69,7 +69,7 @@ function findHidden(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('keys, cart, payment and Sell keep their places, whatever happens, and are on screen at every size', async ({ cluster }) => {
+test('keys, cart, payment and Sell keep their places, whatever happens, and are on screen at every size', NIGHTLY, async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   const initialLayouts = new Map<string, readonly string[]>();
   const expectSteady = async (when: string) => {

@@ -73,18 +73,24 @@ it('the tarball has no tests, sources or tools', async () => {
   expect(files.filter((file) => unwanted.test(file))).toEqual([]);
 });
 
-// Each installation from a Git URL installs the build tools and builds the program, so only the nightly run does that twice.
-it.each(
-  moreAtNight<[string, () => string]>([['a tarball', () => `../${TARBALL}`]], [['a Git URL', () => `git+file://${inHome('clone')}`]]),
-)('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
-  const place = await makeEmptyFolder(`npx of ${name}`);
-  expect(await run(['npx', '--yes', getSpec()], place)).toMatch(STORY);
-  expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
-});
+type Source = [name: string, getSpec: () => string];
+const TARBALL_SOURCE: Source = ['a tarball', () => `../${TARBALL}`];
+const GIT_SOURCE: Source = ['a Git URL', () => `git+file://${inHome('clone')}`];
 
-it('npm install of a Git URL gives the command', INSTALL, async () => {
-  const place = await makeEmptyFolder('project für Gäste');
-  await run(['npm', 'install', `git+file://${inHome('clone')}`], place);
+// An installation from a Git URL installs the build tools and builds the program, so only the nightly run tries that.
+it.each(moreAtNight([TARBALL_SOURCE], [GIT_SOURCE]))(
+  'npx plays the story from %s, and names the same command in its advice',
+  INSTALL,
+  async (name, getSpec) => {
+    const place = await makeEmptyFolder(`npx of ${name}`);
+    expect(await run(['npx', '--yes', getSpec()], place)).toMatch(STORY);
+    expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
+  },
+);
+
+it.each(moreAtNight([TARBALL_SOURCE], [GIT_SOURCE]))('npm install of %s gives the command', INSTALL, async (name, getSpec) => {
+  const place = await makeEmptyFolder(`project für Gäste of ${name}`);
+  await run(['npm', 'install', getSpec()], place);
   expect(await run(['npx', '--no', 'quorum-kiosk'], place)).toMatch(STORY);
   const help = await run([path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), '--help'], place);
   expect(help).toMatch(/^Usage: npx quorum-kiosk /);

@@ -9,6 +9,7 @@ import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { moreAtNight } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
 import { skipBecause } from '../../shared/testing/skip';
+import { nightlyIt } from '../../shared/testing/slow';
 import { DiskSite } from '../harness/diskSite';
 import type { DiskFailure } from '../harness/disks';
 import { LiveSite, type Role, THREE_KIOSKS, valueOrSkip } from '../harness/liveSite';
@@ -140,7 +141,7 @@ it.for(moreAtNight(['leader'], ['follower']))(
   },
 );
 
-it('a kiosk that starts on a frozen disk says what it waits for, and sells once the disk is back', async (context) => {
+nightlyIt('a kiosk that starts on a frozen disk says what it waits for, and sells once the disk is back', async (context) => {
   const site = await startMountedSite('EROFS', context);
   await site.kill(3);
   await site.freezeDisk(3);

@@ -7,6 +7,7 @@ import { scan } from '../../main/io/storage/line';
 import type { ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { moreAtNight } from '../../shared/testing/depth';
+import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite, THREE_KIOSKS } from '../harness/liveSite';
 
 /** Runs scenarios from the simulator against real kiosks, with real processes, sockets and files. */
@@ -164,7 +165,7 @@ describe('a repeated request', () => {
     });
   });
 
-  it('is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
+  nightlyIt('is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
     const [, follower, laggard] = await site.orderByRole('leader');
     for (const round of moreAtNight([0], [1, 2])) {
       const id = `unheard-${round}`;

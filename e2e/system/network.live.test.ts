@@ -6,6 +6,7 @@ import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { findEndpoint } from '../../main/io/client/address';
 import { Connection } from '../../main/io/client/connection';
+import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite, openHosts } from '../harness/liveSite';
 
 /** Tests the problems of real networks: host names, firewalls, changing addresses, and a network that comes up after the kiosk. */
@@ -79,7 +80,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await expectSale(3, 'found', 5);
 });
 
-it('two members that swap addresses find each other through the third, and a missing link is a warning', async (context) => {
+nightlyIt('two members that swap addresses find each other through the third, and a missing link is a warning', async (context) => {
   const machines = await openHosts(context, [1, 2, 3]);
   await site.placeOn(machines);
   for (const kiosk of [1, 2, 3]) await machines.drop(kiosk, 'INPUT -p udp');
@@ -93,7 +94,7 @@ it('two members that swap addresses find each other through the third, and a mis
   await site.expectStatus(2, { connected: [1, 3], warnings: [] });
 });
 
-it('the members find a kiosk that was away while the members changed', async () => {
+nightlyIt('the members find a kiosk that was away while the members changed', async () => {
   await site.startAll([1, 2, 3]);
   await expectSale(1, 'first', 1);
   await site.kill(1);

@@ -10,6 +10,7 @@ import { forgeBackup } from '../../main/maintenance/operator/testing/forge';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/gate/codes';
 import { formatId } from '../../shared/i18n/ticketText';
+import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite } from '../harness/liveSite';
 
 /** Tests how an operator manages offline reserves. Each test starts with only kiosk 3 running, after one sale from its reserve. */
@@ -112,7 +113,7 @@ describe('a reserve', () => {
     await site.expectStatus(1, { warnings: [] });
   });
 
-  it('is reported once after its data were set aside several times', async () => {
+  nightlyIt('is reported once after its data were set aside several times', async () => {
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
     const loseData = async () => {
       await site.kill(3);
@@ -208,7 +209,7 @@ describe('a reserve', () => {
     expect(await site.firstEvent(restored)).toMatchObject({ sold: 3 });
   });
 
-  it('is all that the key of a retired kiosk is still good for, at a gate that is cut off and in `audit`', async () => {
+  nightlyIt('is all that the key of a retired kiosk is still good for, at a gate that is cut off and in `audit`', async () => {
     const earlierBackup = path.join(site.folder, 'earlier');
     await site.runProgram('backup', ['3', earlierBackup, '--site', site.siteFile, '--data', site.dataFolder(3)]);
     await continueWithoutThird();

@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { expect, it } from 'vitest';
 import { findEndpoint } from '../../main/io/client/address';
 import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FACTOR, SLOW_MOTION_FILE } from '../../main/io/driver/slowMotion';
+import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite, THREE_KIOSKS } from '../harness/liveSite';
 
 /** A sale at a follower takes two messages in a row: Forward, and Accept with the leader's vote. Timers may fire a little early. */
@@ -59,7 +60,7 @@ it('slows every kiosk of a demo site, also one that joins, without an election o
   for (const kiosk of THREE_KIOSKS) expect(await site.status(kiosk)).toMatchObject({ ballot });
 });
 
-it('lets the next leader finish a sale whose Accept was on the wire when the leader crashed', async () => {
+nightlyIt('lets the next leader finish a sale whose Accept was on the wire when the leader crashed', async () => {
   const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openDemo();
   await setSlowMotion(true);
   const slowSince = new Date();

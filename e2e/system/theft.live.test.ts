@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { InvitationView } from '../../shared/commands/site/invite';
 import { moreAtNight } from '../../shared/testing/depth';
+import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite } from '../harness/liveSite';
 
 /**
@@ -78,7 +79,7 @@ it.for(moreAtNight(['stolen 1'], ['retire 1']))('the thief types `%s`: kiosk 1 s
   await expectCleanLog(site, { handIn: 'stolen' });
 });
 
-it("the thief sells while kiosk 1 has recovered: both sides say to keep kiosk 1's, and the hand-in enters none of it", async () => {
+nightlyIt("the thief sells while kiosk 1 has recovered: both sides say to keep kiosk 1's, and the hand-in enters none of it", async () => {
   const site = await openAndLoseKiosk();
   await recover(site);
   await letThiefWork(site, []);

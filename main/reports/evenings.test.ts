@@ -10,7 +10,7 @@ import { getTotals, SHIFT_PAYMENT_KINDS, sumSinceClosing, type TotalsByPaymentKi
 import { TENDERS } from '../../shared/domain/money/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatId } from '../../shared/i18n/ticketText';
-import { DEPTH } from '../../shared/testing/depth';
+import { DEPTH, sample } from '../../shared/testing/depth';
 import { slowIt } from '../../shared/testing/slow';
 import { toLogEntryView } from '../io/history/logEntryView';
 import { HistoryVerifier } from '../maintenance/operator/historyVerifier';
@@ -619,46 +619,49 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   expect(taken - givenBack).toBe(revenue);
 }
 
-it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of what the clerks and guests did: seed %i', async (seed) => {
-  const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
-  const reports = new Reports({
-    site: 'ucsb',
-    shop: () => evening.shop,
-    now: () => evening.now,
-    history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
-    venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE, region: 'US' }),
-    kioskName: (kiosk: number) => `Gate ${kiosk}`,
-  } as unknown as ReportsDeps);
-  for (let step = 1; step <= STEP_COUNT; step += 1) {
-    evening.step();
-    // An open screen updates its figures instead of computing them anew.
+it.each(sample(SEEDS, { all: 3 }))(
+  'reports, exports, Z reports and the audit agree with a tally of what the clerks and guests did: seed %i',
+  async (seed) => {
+    const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
+    const reports = new Reports({
+      site: 'ucsb',
+      shop: () => evening.shop,
+      now: () => evening.now,
+      history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
+      venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE, region: 'US' }),
+      kioskName: (kiosk: number) => `Gate ${kiosk}`,
+    } as unknown as ReportsDeps);
+    for (let step = 1; step <= STEP_COUNT; step += 1) {
+      evening.step();
+      // An open screen updates its figures instead of computing them anew.
+      await checkAttendance(evening, reports);
+      if (step % 10 !== 0) continue;
+      evening.reportSales();
+      await checkReport(evening, reports, {});
+      await checkStatement(evening, reports, QUERIES[0]!);
+    }
+    evening.crowd.reconnect();
     await checkAttendance(evening, reports);
-    if (step % 10 !== 0) continue;
-    evening.reportSales();
-    await checkReport(evening, reports, {});
-    await checkStatement(evening, reports, QUERIES[0]!);
-  }
-  evening.crowd.reconnect();
-  await checkAttendance(evening, reports);
-  for (const query of QUERIES) {
-    await checkReport(evening, reports, query);
-    await checkAttendanceExports(evening, reports, query);
-  }
-  await checkDrawers(evening, reports, QUERIES[0]!);
-  const random = new Random(seed);
-  for (let day = 0; day < LATER_DAY_COUNT; day += 1) {
-    evening.workLaterDay();
-    evening.reportSales();
-    const [first, last] = [random.int(0, 30), random.int(0, 3)]
-      .sort((a, b) => b - a)
-      .map((daysAgo) => getDayRange(evening.now, TIME_ZONE, daysAgo));
-    await checkStatement(evening, reports, { from: first!.from, to: last!.to });
-  }
-  for (const query of [{}, ...MONTHS.slice(1).map((to, index) => ({ from: MONTHS[index]!, to }))])
-    await checkDrawers(evening, reports, query);
-  await checkShifts(evening, reports);
-  await checkSalesAndAudit(evening, reports);
-});
+    for (const query of QUERIES) {
+      await checkReport(evening, reports, query);
+      await checkAttendanceExports(evening, reports, query);
+    }
+    await checkDrawers(evening, reports, QUERIES[0]!);
+    const random = new Random(seed);
+    for (let day = 0; day < LATER_DAY_COUNT; day += 1) {
+      evening.workLaterDay();
+      evening.reportSales();
+      const [first, last] = [random.int(0, 30), random.int(0, 3)]
+        .sort((a, b) => b - a)
+        .map((daysAgo) => getDayRange(evening.now, TIME_ZONE, daysAgo));
+      await checkStatement(evening, reports, { from: first!.from, to: last!.to });
+    }
+    for (const query of [{}, ...MONTHS.slice(1).map((to, index) => ({ from: MONTHS[index]!, to }))])
+      await checkDrawers(evening, reports, query);
+    await checkShifts(evening, reports);
+    await checkSalesAndAudit(evening, reports);
+  },
+);
 
 slowIt('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {
