@@ -121,7 +121,7 @@ const ALL_FORMS: readonly Form[] = [
   { name: 'search of the log', screen: 'Log' },
   { name: 'command', screen: 'Console' },
 ];
-/** The forms keep their entries in the same way. `.ci/run` takes one of each kind, and the nightly run all. */
+/** The forms keep their entries in the same way. The nightly run takes all, and any other run one of each kind. */
 const SAMPLED_FORMS = [
   'count',
   'pay in',
