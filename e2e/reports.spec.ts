@@ -59,16 +59,15 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await signOut(page, 'Ann');
   await signIn(page, 'Maria', '4711');
   await goToScreen(page, 'Reports');
-  await page.getByText('Dates', { exact: true }).click();
+  await page.getByLabel('Period').selectOption('Dates');
   const table = (name: string) => page.getByRole('table', { name }).locator('tbody');
   /** The values of a table that has only one row. */
-  const single = (name: string) => page.locator(`[data-table="${name}"] dd`);
+  const single = (name: string) => page.locator(`[data-table="${name}"] tbody :is(th, td)`);
   await expect(page.locator('.tiles')).toHaveText(
     'Net revenue$37.00Cash$17.00Card$20.00Tickets sold8in 3 salesTickets refunded0Free tickets5comps: 2',
   );
   await expect(page.locator('.tiles')).toBeInViewport({ ratio: 1 });
   await expect(single('Comps')).toHaveText([/^Rosa Villanueva-Ortega.*approved by Maria$/, '2', '0']);
-  await expect(page.locator('tbody > tr:only-child')).toHaveCount(0);
   await expect(single('Attendance').first()).toBeHidden();
   await auditScreen(page, 'reports-small');
   await press(page, 'Attendance');

@@ -11,6 +11,7 @@ import { clerkNameSchema, MAX_CLERKS, pinSchema } from '../shared/domain/clerks/
 import { LIST_CODE_PATTERN } from '../shared/domain/gate/listCodes';
 import { IMPORT_FILES } from '../shared/domain/importFiles';
 import { CHECKS_PER_SHIFT_MAX, REFERENCE_LENGTH_MAX } from '../shared/domain/money/bankChecks';
+import { BAG_LENGTH_MAX, CHECKS_PER_DEPOSIT_MAX, SHIFTS_PER_DEPOSIT_MAX } from '../shared/domain/money/deposit';
 import { MAX_AMOUNT_CENTS } from '../shared/domain/money/payment';
 import { PASSES_MAX } from '../shared/domain/sales/passList';
 import { KNOWN_KEYS_MAX } from '../shared/domain/site/keys';
@@ -57,6 +58,9 @@ it('the table of limits has the figures of the program', () => {
     ['the price of a ticket or a package', constants.MAX_PRICE_CENTS / 100],
     ["letters of a check's number, or of who is billed", REFERENCE_LENGTH_MAX],
     ['checks in one shift', CHECKS_PER_SHIFT_MAX],
+    ['shifts in one deposit', SHIFTS_PER_DEPOSIT_MAX],
+    ['checks in one deposit', CHECKS_PER_DEPOSIT_MAX],
+    ["letters of a bag's number", BAG_LENGTH_MAX],
     ['an amount of cash, in the window', readConstant('renderer/input/amount.ts', 'CENTS_MAX') / 100],
     ['an amount of cash, in the client', MAX_AMOUNT_CENTS / 100],
     ['codes', constants.LIST_CODES_MAX],

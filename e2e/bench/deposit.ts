@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { MutatingRequest, Request } from '../../shared/api/requests';
 import type { Options } from './options';
 import { Page, PRICE_SELECTOR } from './page';
@@ -12,14 +13,22 @@ const SEASON_COUNT = 10;
 const CHECK_COUNT = 10;
 const POLL_MS = 5;
 const DIALOG = 'dialog[open]';
-const SLIP_BUTTON = '[data-testid="drawers"] > .cluster > .button';
+const OPENING = 'opening Not yet deposited';
+const RATIO_MAX = 1.3;
+/** How long the processor time is measured after a step, to include the frames that follow. */
+const SETTLE_MS = 500;
 
 /** Measures a safe drop and a day's deposit after ten seasons, next to a new site. Each pass starts anew, so that no report is cached. */
 export async function measureDeposit(folder: string, { passes }: Options): Promise<Row[]> {
   const sites = [await createSite(path.join(folder, 'old'), SEASON_COUNT), await createSite(path.join(folder, 'new'), 0)];
   const results = await measureInterleaved(sites, passes, measureDay);
   const pick = compareSamples('a new site', results);
-  return Object.keys(results[0]![0]!).map((what) => ({ what: `ten seasons: ${what}`, unit: 'ms', ...pick((result) => result[what]!) }));
+  return Object.keys(results[0]![0]!).map((what) => ({
+    what: `ten seasons: ${what}`,
+    unit: 'ms',
+    ...pick((result) => result[what]!),
+    ...(what === OPENING && { atMost: RATIO_MAX }),
+  }));
 }
 
 /** Works the open shift to its end, opens the next one, and returns the time of each step, in ms. */
@@ -60,14 +69,21 @@ async function measureDay(site: Site): Promise<Record<string, number>> {
   await execute({ op: 'shift', action: { kind: 'open', float: 20_000 } });
   figures['deposit in the client'] = await time(() => ask({ op: 'deposit' }));
   await page.goToScreen('Reports');
-  await page.tap('.reports-tabs > button', 'Drawers');
-  await page.waitFor(SLIP_BUTTON);
-  await page.evaluate((selector) => document.querySelector(selector)!.scrollIntoView({ block: 'center' }), SLIP_BUTTON);
-  const save = await page.locate(SLIP_BUTTON);
-  figures['from Deposit slip to its PDF'] = await time(async () => {
-    await page.tapAt(save);
-    await waitFor('the PDF', () => page.evaluate(() => document.body.textContent!.includes('-deposit-')), POLL_MS);
+  await page.waitFor('[data-testid="report"]');
+  const tab = await page.locate('.tabs > button', 'Drawers');
+  const readProcessorMs = page.app.measureShortTime();
+  await page.tapAt(tab);
+  await page.waitFor('.deposit-amount');
+  await sleep(SETTLE_MS);
+  figures[OPENING] = readProcessorMs();
+  await page.tap('.deposit-due .button');
+  const confirm = await page.locate(`${DIALOG} .button-primary`);
+  const printedBefore = site.countPrinted(KIOSK);
+  figures['from Deposit to its slip'] = await time(async () => {
+    await page.tapAt(confirm);
+    await waitFor('the slip', () => site.countPrinted(KIOSK) > printedBefore, POLL_MS);
   });
+  figures['deposits in the client'] = await time(() => ask({ op: 'deposits' }));
   client.close();
   await page.app.stop();
   return figures;

@@ -1,3 +1,6 @@
+import { listUndeposited, toDepositAmounts } from '../../main/core/tickets';
+import { sumAmounts } from '../../shared/domain/money/deposit';
+import type { ClosedShift } from '../../shared/domain/money/shifts';
 import type { ShopState } from '../../main/core/tickets';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results.format';
@@ -93,6 +96,8 @@ export function* tellSeasons(shop: ShopState, seasonCount: number, pin: PinHash,
         unused.push(...sold);
         yield* run({ op: 'shift', action: { kind: 'close', shift, counted: shop.shifts.view(shift)!.expected } });
       }
+      const { total } = sumAmounts(listUndeposited(shop).map((shift) => toDepositAmounts(shop.shifts.view(shift) as ClosedShift)));
+      yield* run({ op: 'bank', action: { kind: 'make', total, bag: id, covers: shop.applied } });
       const guests = unused.filter(({ event }) => event === id);
       yield* run(...guests.map((ticket) => ({ op: 'admit', action: 'in', ...ticket, secret: SECRET, gate: id })));
       unused = unused.filter(({ event }) => event !== id);

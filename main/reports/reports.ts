@@ -28,6 +28,7 @@ import { listSheets } from './exports/workbook/sheets';
 import type { SheetPart } from './exports/workbook/xlsx';
 import { type AttendanceDeps, AttendanceTotals } from './gate/attendanceTotals';
 import { CashMovements } from './money/cashMovements';
+import { DepositReports } from './money/deposits';
 import { Drawers, isInPeriod } from './money/drawers';
 import { SalesTotals, type TotalsDeps } from './sales/salesTotals';
 import { type SearchDeps, searchSales } from './sales/search';
@@ -50,6 +51,7 @@ export class Reports {
   private readonly recoveries: Recoveries;
   private readonly drawers = new Drawers();
   readonly attendance: AttendanceTotals;
+  readonly deposits = new DepositReports(() => this.deps.shop());
 
   constructor(private readonly deps: ReportsDeps) {
     this.cashMovements = new CashMovements(deps.history);
@@ -123,6 +125,10 @@ export class Reports {
     if (subject.what === 'shift') {
       const at = this.deps.shop().shifts.view(subject.shift)?.closed?.at ?? this.deps.now();
       return `${this.deps.site}-${nameShiftReport(subject)}-${toDateInput(at, timeZone)}`;
+    }
+    if (subject.what === 'deposit') {
+      const { name = subject.deposit, at = this.deps.now() } = this.deposits.find(subject.deposit) ?? {};
+      return `${this.deps.site}-deposit-${name}-${toDateInput(at, timeZone)}`;
     }
     const filter: ReportQuery = 'query' in subject ? subject.query : {};
     const [from, to] = listPeriodDates(filter, timeZone);

@@ -17,9 +17,9 @@ interface PickUpRowProps {
 
 /** The row of a paid sale. *Reprint* is folded away, so that it never takes the place of *Hand over* under a clerk's finger. */
 export function PickUpRow({ sale: found, view, onPrint }: PickUpRowProps) {
-  const { sale, name, host, tickets, used, otherEvents, isCancelled, pickedUp } = found;
+  const { sale, name, host, tickets, used, otherEvents, isCancelled, pickedUp, part } = found;
   const texts = messages.pickUp;
-  const waits = pickedUp === undefined && !isCancelled;
+  const waits = (pickedUp === undefined || part !== undefined) && !isCancelled;
   const print = { disabled: isOffline(view), onClick: ignoreDoubleTap(() => onPrint(sale)) };
   return (
     <ListRow
@@ -27,6 +27,7 @@ export function PickUpRow({ sale: found, view, onPrint }: PickUpRowProps) {
       data-sale={sale}
       title={name}
       detail={joinFacts(
+        part && texts.part(part.pickedUp, part.pickedUp + part.waiting),
         isCancelled ? texts.cancelled : describePickUp(pickedUp, view),
         used > 0 && used < tickets && texts.inside(used, tickets),
         host !== undefined && texts.guestOf(host),

@@ -1,9 +1,10 @@
 import { DAY_MS } from '../../shared/constants';
-import { type DayRange, getDayRange, getLastMonth, parseDayRange, toDateInput } from '../../shared/domain/day';
+import { type DayRange, getDayRange, getMonth, getWeek, parseDayRange, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events/events';
 import { type EventTimes, isOver, sortByDate } from '../../shared/domain/events/eventTimes';
+import { getFirstWeekday } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
 import { formatDateTime, formatDayAndMonth, joinFacts } from '../ui/format';
 import { SearchableSelect } from '../ui/SearchableSelect';
@@ -62,7 +63,7 @@ export function EventFilter({ events, timeZone, all, others = [], ...props }: Ev
   return <SearchableSelect {...props} options={options} folded={{ title: messages.events.past(past.length), options: past }} />;
 }
 
-export const PERIOD_KINDS = ['today', 'yesterday', 'lastMonth', 'dates', 'all'] as const;
+export const PERIOD_KINDS = ['today', 'yesterday', 'thisWeek', 'thisMonth', 'lastMonth', 'dates', 'all'] as const;
 export type PeriodKind = (typeof PERIOD_KINDS)[number];
 
 export interface Period {
@@ -83,7 +84,8 @@ export function createPeriod(kind: PeriodKind, now: number, timeZone: string): P
  */
 export function resolvePeriod({ kind, first, last }: Period, now: number, timeZone: string): Partial<DayRange> {
   if (kind === 'all') return {};
-  if (kind === 'lastMonth') return getLastMonth(now, timeZone);
+  if (kind === 'thisWeek') return getWeek(now, timeZone, getFirstWeekday(region));
+  if (kind === 'thisMonth' || kind === 'lastMonth') return getMonth(now, timeZone, kind === 'thisMonth' ? 0 : 1);
   if (kind !== 'dates') return getDayRange(now, timeZone, kind === 'today' ? 0 : 1);
   const [start, end] = [first, last].sort().map((date) => parseDayRange(date, timeZone));
   return start && end ? { from: Math.max(0, start.from), to: Math.max(0, end.to) } : { from: 0, to: 0 };

@@ -28,6 +28,7 @@ type LogKind = (typeof LOG_KINDS)[number];
 const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   buy: 'sales',
   hold: 'sales',
+  paid: 'sales',
   payment: 'sales',
   void: 'refunds',
   cancel: 'refunds',
@@ -37,6 +38,7 @@ const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   replace: 'printing',
   shift: 'shifts',
   recount: 'shifts',
+  bank: 'shifts',
   event: 'setup',
   list: 'setup',
   clerk: 'setup',

@@ -32,6 +32,21 @@ it('hands a waiting sale over, and offers no copy in its place if another kiosk 
   expect(isDisabled(/^Print/)).toBe(true);
 });
 
+it('hands over the rest of a sale as the clerk has seen it, and prints a ticket that is picked up only as a copy', async () => {
+  const rest = { tickets: [{ event: 'match', number: 2 }], after: 1 };
+  const sale = makeSale({ pickUp: 'Elm School', pickedUp: { by: 'print', kiosk: 2, at: 0 }, handedOverBy: 2, rest });
+  await open({ sale, print: () => Promise.reject(new Error('not now')) });
+  expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/^1 of 2 picked up · Picked up at /)]);
+  await tap(messages.print.printNumber(1), findAll('.preview')[0]!, 'Print');
+  expect(kiosk.calls('print').map(({ tickets, handOver, after }) => [tickets!.length, handOver, after])).toEqual([
+    [1, true, 1],
+    [2, undefined, undefined],
+  ]);
+  kiosk.answer({ sale: { ...sale, rest: { ...rest, after: 2 } } });
+  await kiosk.push('printQueue', makePrintQueue());
+  expect(isDisabled(/^Print/)).toBe(true);
+});
+
 it('prints the tickets that stay ticked, once for a double tap', async () => {
   await open({ tickets: [makePreview(1), makePreview(2), makePreview(1, { event: 'cup' })], print: () => new Promise(() => {}) });
   const previews = findAll('.preview');

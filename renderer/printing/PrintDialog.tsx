@@ -14,7 +14,7 @@ import {
 } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { isReplacementPrint } from '../../shared/domain/sales/sales';
-import { awaitsPickUp, isPickedUpElsewhere } from '../../shared/domain/sales/willCall';
+import { hasTicketsWaiting, isPickedUpElsewhere } from '../../shared/domain/sales/willCall';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { useQuery, useRoute, useView } from '../api/queries';
@@ -32,7 +32,7 @@ import {
   listAskedJobs,
   mayHavePrinted,
 } from '../features/print-jobs/printStage';
-import { describePickUp } from '../features/sold-tickets/pickUpText';
+import { describePickUpOf } from '../features/sold-tickets/pickUpText';
 import { TerminalWarning } from '../features/sold-tickets/TerminalWarning';
 import { countRefundedTickets, ticketKey } from '../features/sold-tickets/TicketChoice';
 import { messages } from '../messages';
@@ -44,7 +44,7 @@ import { SelectField } from '../ui/fields';
 import { joinFacts } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
 import { AllButton, bindTicks, type Ticks } from '../ui/ticks';
-import { assessPrint, type PrintAssessment, type PrintFacts } from './assessPrint';
+import { assessPrint, isAmong, type PrintAssessment, type PrintFacts } from './assessPrint';
 
 /** The value of the "PDF to a folder" option in the printer list. Printer names are never empty, so it can't clash with one. */
 const PDF_FOLDER_OPTION = '';
@@ -79,8 +79,9 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   if (earlierIds.length > 0) setStarted({ jobIds: [...jobIds, ...earlierIds], hasQueuedTickets: true });
   const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
   const { saleView, tickets, isRefunded, loadError } = useTickets(sale, findPrintStage(jobs, jobIds.length) === 'in_progress');
-  const { isHandOver, isTooLate } = useHandOver(saleView);
-  const print = assessPrint({ sale, isRefunded: isRefunded || isTooLate, tickets, queue, jobIds, hasQueuedTickets, ticks });
+  const { isHandOver, isTooLate, after } = useHandOver(saleView);
+  const rest = saleView?.rest?.tickets;
+  const print = assessPrint({ sale, isRefunded: isRefunded || isTooLate, tickets, rest, queue, jobIds, hasQueuedTickets, ticks });
   const error = printError === null ? loadError : toDisplayError(printError);
   const mainButton = useRef<HTMLButtonElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: keep the focus on the main button, so that Enter first prints and then closes
@@ -96,8 +97,9 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
     setPrintError(null);
     if (kind === 'tickets') setFrozen([...frozen, ...print.selection]);
     const selected = print.selection.map(({ event, number }) => ({ event, number }));
-    const content =
-      kind === 'tickets' ? { tickets: selected, ...(isHandOver && !hasQueuedTickets && { handOver: true }) } : { receipt: true };
+    // A ticket that is picked up already can only be copied.
+    const handsOver = isHandOver && !hasQueuedTickets && (rest === undefined || selected.every((ticket) => isAmong(rest, ticket)));
+    const content = kind === 'tickets' ? { tickets: selected, ...(handsOver && { handOver: true, after }) } : { receipt: true };
     try {
       const newIds = decision ? [] : [...(await call('print', { sale, printer, paper, ...content }))];
       if (decision)
@@ -137,7 +139,9 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
         {tickets && tickets.length > 1 && !print.isRefunded && print.main !== 'ask' && <AllButton ticks={ticketTicks} rows={tickets} />}
       </div>
       {saleView && <TerminalWarning sale={saleView} className="dialog-warning" />}
-      {saleView?.pickedUp && (isTooLate || !isHandOver) && <PickedUpWarning sale={saleView} isTooLate={isTooLate} />}
+      {saleView?.pickedUp && (isTooLate || !isHandOver || (after !== undefined && !hasQueuedTickets)) && (
+        <PickedUpWarning sale={saleView} isTooLate={isTooLate} />
+      )}
       {print.main === 'print' && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
       <Previews {...print} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
       <Status {...print} printers={queue.printers} chosen={printerView} error={error} onError={setPrintError} />
@@ -196,21 +200,22 @@ function useTickets(sale: string, isPrinting: boolean) {
 }
 
 /**
- * A dialog that has seen its sale wait is a hand-over until it is closed. So if another kiosk or a gate is first, it says that and prints
+ * A dialog that has seen tickets of its sale wait is a hand-over until it is closed. So if another kiosk or a gate is first, it says that and prints
  * nothing, where an ordinary one would offer copies under the clerk's finger.
  */
 function useHandOver(sale: SaleView | null | undefined) {
   const kiosk = useView((view) => view.kiosk.id);
-  const [isHandOver, setHandOver] = useState(false);
-  if (!isHandOver && awaitsPickUp(sale)) setHandOver(true);
-  return { isHandOver: isHandOver && sale?.pickUp !== undefined, isTooLate: isHandOver && !!sale && isPickedUpElsewhere(sale, kiosk) };
+  const [seen, setSeen] = useState<{ readonly after: number | undefined } | null>(null);
+  if (seen === null && hasTicketsWaiting(sale)) setSeen({ after: sale?.rest?.after });
+  const isHandOver = seen !== null && sale?.pickUp !== undefined;
+  return { isHandOver, isTooLate: isHandOver && isPickedUpElsewhere(sale, kiosk, seen.after), after: seen?.after };
 }
 
 function PickedUpWarning({ sale, isTooLate }: { readonly sale: SaleView; readonly isTooLate: boolean }) {
-  const text = useView((view) => describePickUp(sale.pickedUp, view));
+  const text = useView((view) => describePickUpOf(sale, view));
   return (
     <p className="dialog-warning" role="alert">
-      {isTooLate ? joinFacts(text, messages.pickUp.tooLate) : text}
+      {joinFacts(text, isTooLate && (sale.rest ? messages.pickUp.changed : messages.pickUp.tooLate))}
     </p>
   );
 }

@@ -1,5 +1,6 @@
 import type { TicketPreview } from '../../shared/api/ipc';
 import { isAwaitingDecision, isInProgress, type PrintJob, type PrintQueueView } from '../../shared/api/printing';
+import type { PickUpRest } from '../../shared/domain/sales/willCall';
 import { countTickets, findBlockingPrinter, findPrintOutcome, findPrintStage, mayHavePrinted } from '../features/print-jobs/printStage';
 import { ticketKey } from '../features/sold-tickets/TicketChoice';
 
@@ -7,6 +8,8 @@ export interface PrintFacts {
   readonly sale: string;
   readonly isRefunded: boolean;
   readonly tickets: readonly TicketPreview[] | undefined;
+  /** The tickets that still wait, if the sale was picked up in part. */
+  readonly rest?: PickUpRest['tickets'] | undefined;
   readonly queue: Pick<PrintQueueView, 'jobs' | 'printers'>;
   /** The jobs that the dialog has started. */
   readonly jobIds: readonly string[];
@@ -17,8 +20,12 @@ export interface PrintFacts {
 
 export type PrintAssessment = ReturnType<typeof assessPrint>;
 
+export function isAmong(tickets: PickUpRest['tickets'], { event, number }: PickUpRest['tickets'][number]): boolean {
+  return tickets.some((other) => other.event === event && other.number === number);
+}
+
 /** Says which tickets the print dialog selects, how it marks them, and what its main button does. */
-export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueuedTickets, ticks }: PrintFacts) {
+export function assessPrint({ sale, isRefunded, tickets, rest, queue, jobIds, hasQueuedTickets, ticks }: PrintFacts) {
   const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
   const stage = findPrintStage(jobs, jobIds.length);
   const isStalled = stage === 'in_progress' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
@@ -29,7 +36,7 @@ export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueue
   const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobs.includes(job));
   const findJobs = ({ event, number, isPrinted }: TicketPreview): readonly PrintJob[] =>
     (isPrinted ? saleJobs : recentJobs).filter((job) => job.tickets.some((other) => other.number === number && other.event === event));
-  const needsPaper = ({ isPrinted, isUsedUp }: TicketPreview) => !isPrinted && !isUsedUp;
+  const needsPaper = (ticket: TicketPreview) => (rest ? isAmong(rest, ticket) : !ticket.isPrinted && !ticket.isUsedUp);
   // The log records a printed ticket slightly later than the queue does.
   const unprinted = tickets?.filter((ticket) => needsPaper(ticket) && findJobs(ticket).every(isAwaitingDecision)) ?? [];
   // Pages that may have come out are asked about first, and then those that have not.

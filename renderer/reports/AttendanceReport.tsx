@@ -6,7 +6,7 @@ import { AttendanceTables } from '../features/attendance/AttendanceTables';
 import { CsvButton } from '../features/files/ExportButton';
 import { messages } from '../messages';
 import { describeEventDate, formatDate, formatNumber } from '../ui/format';
-import { Noted } from '../ui/Table';
+import { Noted, Tiles } from '../ui/Table';
 import { ScreenTable } from './ReportTables';
 
 interface AttendanceReportProps {
@@ -23,8 +23,16 @@ export function AttendanceReport({ attendance, query, text }: AttendanceReportPr
   const played = table.rows.flatMap(({ day }) => (day.admitted > 0 ? day : []));
   const describeDate = (day: Attendance) =>
     day.earlierDay === undefined ? describeEventDate(day, timeZone) : `${formatDate(day.earlierDay, timeZone)} · ${reports.madeValidAgain}`;
+  const sum = (count: (day: Attendance) => number | null | undefined) =>
+    formatNumber(attendance.reduce((n, day) => n + (count(day) ?? 0), 0));
+  const tiles = [
+    ...(attendance.length > 0 ? [{ label: reports.admitted, value: sum((day) => day.admitted) }] : []),
+    ...(attendance.some(({ awaited }) => awaited) ? [{ label: texts.awaited, value: sum((day) => day.awaited) }] : []),
+    ...(attendance.some(({ noShows }) => noShows !== null) ? [{ label: reports.noShows, value: sum((day) => day.noShows) }] : []),
+  ];
   return (
     <>
+      <Tiles tiles={tiles} />
       <ScreenTable table={table} text={text} />
       {isDetailed(attendance) &&
         played.map((day) => (

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { DrawersReport, PeriodMovements } from '../../shared/api/drawers';
+import type { PeriodMovements } from '../../shared/api/drawers';
 import { DAY_MS } from '../../shared/constants';
 import { defineDrops } from '../../shared/reports/deposit';
 import { createViewText } from '../../shared/reports/text';
-import { makeSalesReport } from '../../shared/testing/salesReport';
+import { makeDeposit } from '../../shared/testing/deposit';
 import { messages } from '../messages';
 import { makeView, render, texts } from '../testing';
 import { IsPaper } from '../ui/paper';
@@ -11,42 +11,13 @@ import { layOutDepositSlip } from './DepositSlip';
 import { ScreenTable } from './ReportTables';
 
 const QUERY = { from: 0, to: DAY_MS };
-const CHECK = { kind: 'check', sale: '4.1', reference: '007', cents: 21_000, shift: 3 };
-const FIGURES = { float: 10_000, counted: 27_500, drops: 10_000, checks: 21_000 };
-const SHIFT = {
-  ...FIGURES,
-  shift: 3,
-  kiosk: 9,
-  clerk: 'ann',
-  closed: { z: 5, at: 0 },
-  checkList: [CHECK, { ...CHECK, sale: '5.1', reference: '1043', cents: 3_600, isMissing: true }],
-};
 
-function layOut(shifts: readonly object[], view = makeView()) {
-  const statement = { countedElsewhere: [{ shift: 4, kiosk: 9, closedAt: null }] };
-  return layOutDepositSlip(makeSalesReport({ drawers: { totals: FIGURES, shifts, statement } as unknown as DrawersReport }), QUERY, view);
-}
-
-it('a deposit slip has its sums, each shift and each check, and says what is not in the bag', async () => {
-  await render(<IsPaper value>{layOut([SHIFT], makeView({ connection: 'cut_off' }))}</IsPaper>);
-  expect(texts('tbody tr')).toEqual([
-    'Cash from 1 shift, less the starting cash $175.00',
-    'Safe drops $100.00',
-    '1 check $210.00',
-    'To deposit $485.00',
-    'Jan 1 Kiosk 9 3 5 Ann $175.00 $100.00 $210.00 $485.00',
-    '007 3 4-1 $210.00',
-  ]);
+it('a deposit’s PDF has its sums, each shift and each check, and says what has changed since', async () => {
+  const deposit = makeDeposit({ changes: [{ shift: 3, kind: 'recount', cents: -5_000 }] });
+  await render(<IsPaper value>{layOutDepositSlip(deposit, createViewText(messages, makeView(), QUERY))}</IsPaper>);
+  expect(texts('tbody tr')).toMatchInlineSnapshot();
   expect(texts('.deposit-signatures p')).toHaveLength(2);
-  expect(texts('.dialog-warning')).toEqual([
-    expect.stringContaining('not connected'),
-    'Missing, and not in this deposit: Check 1043 ($36.00, Shift 3).',
-    'Still open or closed in another period, and so in another deposit: Kiosk 9, shift 4.',
-  ]);
-});
-
-it('a deposit slip with too many rows is refused before it is laid out', () => {
-  expect(() => layOut(Array(1_251).fill(SHIFT))).toThrow(/shorter period/);
+  expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/^Shift 3 \(Kiosk 9, Ann, .*\) was recounted since: \$50.00 less/)]);
 });
 
 it('the safe drops of a shift that is closed in another period are listed apart', async () => {

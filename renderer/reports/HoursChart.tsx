@@ -7,7 +7,7 @@ import type { SalesReport } from '../../shared/api/reports';
 import { currentSettings } from '../api/useSettings';
 import { messages, region, useLanguage } from '../messages';
 import { useEffect } from '../ui/effects';
-import { formatMoney, formatNumber } from '../ui/format';
+import { formatDate, formatMoney, formatNumber } from '../ui/format';
 import { type Bars, formatTickLabels, toBars } from './bars';
 
 const HEIGHT_PX = 240;
@@ -80,9 +80,12 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   useEffect(() => {
     plot.current?.setData([bars.from, bars.tickets, bars.cents]);
   }, [bars, currency, language, region]);
+  const dates = [hours[0], hours.at(-1)].flatMap((hour) => (hour === undefined ? [] : formatDate(hour.from, timeZone)));
   return (
     <figure className="card chart" aria-hidden="true">
-      <figcaption>{messages.reports.chart[bars.unit]}</figcaption>
+      <figcaption>
+        {messages.reports.chart[bars.unit]} <span className="note">{[...new Set(dates)].join(' – ')}</span>
+      </figcaption>
       <div ref={container} className="chart-place" />
     </figure>
   );

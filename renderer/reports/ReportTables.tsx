@@ -65,7 +65,7 @@ function renderTotals({ table, text }: Props): ReactNode[] | null {
 }
 
 /** Lays out one page of a table for the screen, where its names and notes share the first column. The totals are those of all pages. */
-export function toScreenTable(table: ReportTable, text: ReportText, page = 0): TableProps {
+function toScreenTable(table: ReportTable, text: ReportText, page = 0): TableProps {
   const { title, columns, hint, isWide } = table;
   const listPhrases = (place: 'name' | 'note', row: unknown) =>
     columns.flatMap((column) => (column.place === place && toPhrase(column, row, text)) || []);

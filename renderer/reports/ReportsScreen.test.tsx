@@ -1,9 +1,10 @@
+import { act } from 'react';
 import { describe, expect, it, vi } from 'vitest';
 import { type DrawersReport as Drawers, type PeriodMovements, sumReductions } from '../../shared/api/drawers';
 import type { SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { DAY_MS } from '../../shared/constants';
-import { getLastMonth } from '../../shared/domain/day';
+import { getMonth } from '../../shared/domain/day';
 import type { Attendance } from '../../shared/domain/gate/attendance';
 import { createViewText } from '../../shared/reports/text';
 import { makeAttendance, makeFigures, makeSalesReport } from '../../shared/testing/salesReport';
@@ -11,11 +12,11 @@ import { Toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
 import { fill, kiosk, makeView, render, tap, texts } from '../testing';
 import { AttendanceReport } from './AttendanceReport';
-import { DrawersReport } from './DrawersReport';
+import { DrawersReport, Shortages } from './DrawersReport';
 import { ReportsScreen } from './ReportsScreen';
 
-/** Returns the lines of a table, its heading first. A table with a single row is one line. */
-const readTable = (title: string) => texts(`[data-table="${title}"] tr, [data-table="${title}"] dl`);
+/** Returns the lines of a table, its heading first. */
+const readTable = (title: string) => texts(`[data-table="${title}"] tr`);
 
 const figures = (n: number) => ({
   shifts: n,
@@ -120,13 +121,15 @@ describe('the revenue', () => {
       'Free tickets 2 comps: 9',
     ]);
     expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/^Gala is cancelled, and \$77.00 for 11 tickets is left to refund/)]);
-    expect(texts('.breakdown:not([data-table]) dl')).toEqual(['By price Adult By clerk Ann By kiosk Kiosk 1 (North)']);
+    expect(texts('.columns figcaption, .columns th[scope=col]:first-child')).toEqual(['Tickets by hour January 1, 1970', 'By event']);
     expect(['By event', 'By hour', 'Packages'].flatMap(readTable)).toEqual([
       'By event Tickets Revenue',
       'Match No date · 83 left 34 $322.00',
       'Gala No date · 47 left · Cancelled · $77.00 left to refund 51 $483.00',
-      'By hour Thu, Jan 1, 1970, 1 AM Tickets 119 Revenue $1,127.00',
-      'Packages Family Sold 63 180 tickets Refunded 9 27 tickets Revenue $1,449.00',
+      'By hour Tickets Revenue',
+      'Thu, Jan 1, 1970, 1 AM 119 $1,127.00',
+      'Packages Sold Refunded Revenue',
+      'Family 63 180 tickets 9 27 tickets $1,449.00',
     ]);
     expect(readTable('Comps').slice(1)).toEqual([
       'Rosa Guest of Mateo · Guest · Match · approved by Ben 4 3',
@@ -161,11 +164,10 @@ describe('the revenue', () => {
     expect(texts('.paper')).toEqual([]);
   });
 
-  it('begins with Games for a season, which is also the first page of the PDF', async () => {
+  it('has Games for a season, which is the first page of the PDF', async () => {
     await open({ attendance: [makeAttendance(), makeAttendance({ earlierDay: 0, admitted: 7 })] });
     expect(readTable('Games')).toEqual([]);
-    await tap('Last month');
-    expect(document.querySelector('.tiles, [data-table]')).toMatchObject({ dataset: { table: 'Games' } });
+    await fill('Period', 'lastMonth');
     expect(readTable('Games')).toEqual([
       'Games Paid Complimentary From lists Admitted No-shows Revenue',
       'Match No date · sold in all periods: 36 · admitted before the tickets were made valid again: 7 30 4 32 53 19 $322.00',
@@ -197,9 +199,9 @@ describe('the revenue', () => {
     });
     await tap('PDF');
     await vi.waitFor(() => expect(texts('[data-testid=toast]', document.body).join()).toContain('too long for a PDF'));
-    await tap('Dates');
+    await fill('Period', 'dates');
     await fill('To', '');
-    expect(texts('.reports-tabs button, .empty').slice(3)).toEqual(['Enter the first and the last day.']);
+    expect(texts('.page-actions button, .empty')).toEqual(['Enter the first and the last day.']);
   });
 
   it('is by day if there are several, and says what is left to refund for each cancelled event', async () => {
@@ -216,13 +218,13 @@ describe('the revenue', () => {
 
   it('has no notes without sales, and is asked for by period and event', async () => {
     await open({ totals: makeFigures(0), events: [], comps: [] });
-    expect(texts('.tile .note, .tile .text-warn, [data-table]')).toEqual(['in 0 sales']);
+    expect(texts('.tile .note, .tile .text-warn, .columns')).toEqual(['in 0 sales']);
     await fill('Event', 'match');
     const [today, match] = kiosk.calls('report');
     expect(today).toEqual({ from: expect.any(Number), to: today!.from! + DAY_MS });
     expect(match).toEqual({ ...today, event: 'match' });
-    await tap('Last month');
-    expect(kiosk.calls('report').at(-1)).toEqual({ ...getLastMonth(today!.from!, makeView().site.timeZone), event: 'match' });
+    await fill('Period', 'lastMonth');
+    expect(kiosk.calls('report').at(-1)).toEqual({ ...getMonth(today!.from!, makeView().site.timeZone, 1), event: 'match' });
   });
 });
 
@@ -232,9 +234,10 @@ describe('the attendance', () => {
 
   it('has each count in its place', async () => {
     await open({});
-    expect(texts('h3')).toEqual(['Match No date · 53 admitted']);
+    expect(texts('.tile, h3')).toEqual(['Admitted 53', 'No-shows 19', 'Match No date · 53 admitted']);
     expect(['Attendance', 'By price or list', 'By gate', 'By quarter hour'].flatMap(readTable)).toEqual([
-      'Attendance Match No date Sold in all 36 On lists 90 Admitted 53 No-shows 19',
+      'Attendance Sold in all On lists Admitted No-shows',
+      'Match No date 36 90 53 19',
       'By price or list Admitted Sold or listed No-shows',
       'Adult 4 refunded after entry 21 30 13',
       'Child 0 6 6',
@@ -272,11 +275,23 @@ describe('the attendance', () => {
 });
 
 describe('the drawers', () => {
-  const open = (report = DRAWERS, view = makeView()) =>
-    render(<DrawersReport report={report} paid={PAID} query={{ from: 0, to: 9 * DAY_MS }} view={view} />);
+  const text = createViewText(messages, makeView(), { from: 0, to: 9 * DAY_MS });
+  async function open(report = DRAWERS, view = makeView()) {
+    await render(<DrawersReport report={report} paid={PAID} view={view} text={text} />);
+    expect(texts('[data-table]')).toHaveLength(1);
+    await act(() => {
+      document.querySelector('details')!.open = true;
+      document.querySelector('details')!.dispatchEvent(new Event('toggle'));
+    });
+  }
   const read = (...titles: string[]) => titles.flatMap(readTable).map((line) => line.replace(/, 12:00 AM/g, ''));
 
-  it('begin with the statement', async () => {
+  it('say who is short', async () => {
+    await render(<Shortages report={DRAWERS} text={text} />);
+    expect(read('Who is short')).toEqual(['Who is short Short Over', 'Ann Kiosk 9 · Jan 3 · recounted -$3.00 –']);
+  });
+
+  it('have a statement', async () => {
     await open();
     expect(read('Statement').slice(1)).toEqual([
       'Revenue, after $36.00 of undos and refunds $849.00',

@@ -16,12 +16,12 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
-import { HidesLabels, SegmentedControl, toOptions } from '../ui/fields';
+import { HidesLabels, SelectField, toOptions } from '../ui/fields';
 import { formatDate, joinFacts } from '../ui/format';
 import { EmptyState, Page, ScrollRegion } from '../ui/layout';
 import { AttendanceReport } from './AttendanceReport';
-import { DepositSlipButton } from './DepositSlip';
-import { DrawersReport } from './DrawersReport';
+import { Deposits } from './Deposits';
+import { DrawersReport, Shortages } from './DrawersReport';
 import { layOutReport, Warnings } from './ReportPaper';
 import { RevenueReport } from './RevenueReport';
 
@@ -51,6 +51,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const dates = [...new Set(days.map((at) => formatDate(at, timeZone)))].join(' – ');
   const text = createViewText(messages, view, query);
   const lacksDate = query.to === 0;
+  const shown = lacksDate ? null : report;
   const eventName = event !== ALL && findName(view.events, event);
   const heading = joinFacts(view.site.place || view.site.id, eventName, dates || texts.allTime(formatDate(now, timeZone)));
   const isFiltered = period.kind !== 'all' || event !== ALL;
@@ -73,25 +74,33 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       title={messages.nav.reports}
       className="reports"
       filters={
-        <>
-          <SegmentedControl
+        <div className="tabs">
+          {TABS.map((name) => (
+            <button key={name} type="button" aria-pressed={name === tab} onClick={() => setTab(name)}>
+              {texts[name]}
+            </button>
+          ))}
+        </div>
+      }
+      actions={
+        !lacksDate && (
+          <>
+            <WorkbookButton query={query} />
+            <CsvButton query={{ what: 'report', query }} />
+            <PdfButton subject={{ what: 'report', query }} heading={heading} layOut={layOutPaper} />
+          </>
+        )
+      }
+    >
+      <div className="reports-filters cluster">
+        <HidesLabels.Provider value>
+          <SelectField
             label={messages.sales.period}
             value={period.kind}
             options={toOptions(PERIOD_KINDS, messages.sales.periods)}
             onChange={(kind) => setPeriod({ ...period, kind })}
           />
           <PeriodFields timeZone={timeZone} period={period} onChange={setPeriod} />
-          {period.kind !== 'dates' && <p className="reports-dates note">{dates}</p>}
-        </>
-      }
-    >
-      <div className="reports-tabs cluster flex-row">
-        {TABS.map((name) => (
-          <Button key={name} aria-pressed={name === tab} onClick={() => setTab(name)}>
-            {texts[name]}
-          </Button>
-        ))}
-        <HidesLabels.Provider value>
           <EventFilter
             label={messages.sales.event}
             value={event}
@@ -101,46 +110,40 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             timeZone={timeZone}
           />
         </HidesLabels.Provider>
-        <div className="cluster">
-          {!lacksDate && <WorkbookButton query={query} />}
-          {!lacksDate && <CsvButton query={{ what: 'report', query }} />}
-          {!lacksDate && <PdfButton subject={{ what: 'report', query }} heading={heading} layOut={layOutPaper} />}
-        </div>
+        {period.kind !== 'dates' && <p className="reports-dates note">{dates}</p>}
       </div>
       <ErrorLine error={error ?? paid.error} />
-      {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
-      {lacksDate && <p className="empty">{texts.enterDates}</p>}
-      {report !== null && !lacksDate && (
-        <ScrollRegion className="reports-body stack-wide" aria-label={messages.nav.reports} data-testid="report">
-          <Warnings warnings={listWarnings(report, view, text)} />
-          {tab === 'revenue' && (
-            <>
-              <RevenueReport report={report} query={query} view={view} empty={renderEmpty(texts.none, texts.noneYet)} />
-              <p className="note">{joinFacts(eventName, texts.scope)}</p>
-            </>
-          )}
-          {tab === 'drawers' && (
-            <div className="stack-wide" data-testid="drawers">
-              {report.drawers === null ? (
-                <EmptyState title={texts.drawerFigures.notByEvent} hint={texts.drawerFigures.notByEventHint}>
-                  <Button onClick={() => setEvent(ALL)}>{texts.allEvents}</Button>
-                </EmptyState>
-              ) : (
-                <DrawersReport report={report.drawers} paid={paid.data} query={query} view={view}>
-                  <DepositSlipButton query={query} heading={heading} view={view} />
-                </DrawersReport>
-              )}
-            </div>
-          )}
-          {tab === 'attendance' && (
-            <>
-              <MissingGates gates={listMissingGates(view, report.attendance, now)} />
-              <AttendanceReport attendance={report.attendance} query={query} text={text} />
-              {report.attendance.length === 0 && renderEmpty(texts.noAttendance, texts.noEvents)}
-            </>
-          )}
-        </ScrollRegion>
-      )}
+      <ScrollRegion className="reports-body stack-wide" aria-label={messages.nav.reports} data-testid={shown ? 'report' : undefined}>
+        {shown && <Warnings warnings={listWarnings(shown, view, text)} />}
+        {/* What is not yet deposited does not wait for the period's figures. */}
+        {tab === 'drawers' && <Deposits view={view}>{shown?.drawers && <Shortages report={shown.drawers} text={text} />}</Deposits>}
+        {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
+        {lacksDate && <p className="empty">{texts.enterDates}</p>}
+        {shown && tab === 'revenue' && (
+          <>
+            <RevenueReport report={shown} query={query} view={view} empty={renderEmpty(texts.none, texts.noneYet)} />
+            <p className="note">{joinFacts(eventName, texts.scope)}</p>
+          </>
+        )}
+        {shown && tab === 'drawers' && (
+          <div className="stack-wide" data-testid="drawers">
+            {shown.drawers === null ? (
+              <EmptyState title={texts.drawerFigures.notByEvent} hint={texts.drawerFigures.notByEventHint}>
+                <Button onClick={() => setEvent(ALL)}>{texts.allEvents}</Button>
+              </EmptyState>
+            ) : (
+              <DrawersReport report={shown.drawers} paid={paid.data} view={view} text={text} />
+            )}
+          </div>
+        )}
+        {shown && tab === 'attendance' && (
+          <>
+            <MissingGates gates={listMissingGates(view, shown.attendance, now)} />
+            <AttendanceReport attendance={shown.attendance} query={query} text={text} />
+            {shown.attendance.length === 0 && renderEmpty(texts.noAttendance, texts.noEvents)}
+          </>
+        )}
+      </ScrollRegion>
     </Page>
   );
 }

@@ -51,17 +51,13 @@ function emptyBar(at: number): Bar {
   return { at, tickets: 0, cents: 0 };
 }
 
-/**
- * Returns the axis labels for `ticks`, which are in seconds since 1970. If the ticks span several days, the first label of each day also
- * shows the date.
- */
+/** Returns the axis labels for `ticks`, which are in seconds since 1970. The first label of each day has the date. */
 export function formatTickLabels(ticks: readonly number[], unit: Bars['unit'], timeZone: string): string[] {
   const dates = ticks.map((tick) => formatDateTime(tick * SECOND_MS, 'dayAndMonth', timeZone));
-  const spansSeveralDays = new Set(dates).size > 1;
   return ticks.map((tick, index) => {
     const date = dates[index]!;
     if (unit === 'day') return date === dates[index - 1] ? '' : date;
     const text = formatDateTime(tick * SECOND_MS, 'hour', timeZone);
-    return spansSeveralDays && date !== dates[index - 1] ? `${text}\n${date}` : text;
+    return date !== dates[index - 1] ? `${text}\n${date}` : text;
   });
 }

@@ -6,7 +6,7 @@ import type { KioskView, SaleView } from '../../shared/api/service';
 import { findPackageName, groupByPackage } from '../../shared/domain/events/packages';
 import { isReferencedKind } from '../../shared/domain/money/bankChecks';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales/sales';
-import { awaitsPickUp } from '../../shared/domain/sales/willCall';
+import { awaitsPickUp, hasTicketsWaiting } from '../../shared/domain/sales/willCall';
 import { namePayment } from '../../shared/i18n/checkText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
@@ -15,7 +15,7 @@ import { useDelayedActions } from '../features/actions/useAction';
 import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
 import { listAskedJobs } from '../features/print-jobs/printStage';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
-import { describePickUp } from '../features/sold-tickets/pickUpText';
+import { describePickUpOf } from '../features/sold-tickets/pickUpText';
 import { findOutcome, findPendingAnswer, nameOutcome, useIsShiftClosed } from '../features/sold-tickets/saleStatus';
 import { findSupersedingReplacement } from '../features/sold-tickets/TicketChoice';
 import { ReplacedCodeWarning, VoidDialog } from '../features/sold-tickets/VoidDialog';
@@ -60,9 +60,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           <h3>{messages.result.sale(sale.sale)}</h3>
           <p className="note">{formatStamp(sale, view)}</p>
           {sale.heldFor && <p>{messages.holds.for(sale.heldFor)}</p>}
-          {sale.pickUp && (
-            <p>{joinFacts(messages.pickUp.for(sale.pickUp), (isLive || sale.pickedUp) && describePickUp(sale.pickedUp, view))}</p>
-          )}
+          {sale.pickUp && <p>{joinFacts(messages.pickUp.for(sale.pickUp), (isLive || sale.pickedUp) && describePickUpOf(sale, view))}</p>}
         </div>
         {answer || (isLive && reversals.length > 0) ? (
           <span className="chip chip-low">{answer?.label ?? messages.sales.partlyRefunded}</span>
@@ -103,8 +101,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         <section className="details-actions cluster">
           <SaleAction
             kind="primary"
-            label={awaitsPickUp(sale) ? messages.pickUp.handOver : messages.common.print}
-            hint={awaitsPickUp(sale) ? messages.pickUp.handOverHint : hints.print}
+            label={hasTicketsWaiting(sale) ? messages.pickUp.handOver : messages.common.print}
+            hint={hasTicketsWaiting(sale) ? messages.pickUp.handOverHint : hints.print}
             onClick={() => onPrint(sale.sale)}
           />
           {mayPrint && (

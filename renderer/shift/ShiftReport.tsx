@@ -51,7 +51,9 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   const title = formatReportTitle(shift.shift, z, messages);
   /** The print queue, or undefined if the clerk may not see it. */
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: hasAccess(view.session, PRINT_ACCESS) }).data;
-  const latestJob = queue?.jobs.findLast(({ report }) => report?.shift === shift.shift && (report.z === z || report.drop !== undefined));
+  const latestJob = queue?.jobs.findLast(
+    ({ report }) => report?.shift === shift.shift && !report.deposit && (report.z === z || report.drop !== undefined),
+  );
   const lists = listEntries(shift, messages, formatCash);
   const renderList = (name: keyof typeof lists) => <Entries list={lists[name]} shift={shift} view={view} />;
   const warnings = useWarnings(shift, view);

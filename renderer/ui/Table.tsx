@@ -14,19 +14,11 @@ export interface TableProps {
   readonly children?: ReactNode;
 }
 
-/** A table of figures. It is not shown if it has no rows. On screen, a single row is shown as a line of labelled figures. */
+/** A table of figures. It is not shown if it has no rows. */
 export function Table({ title, columns, rows, hint, wide, className = '', children }: TableProps) {
   if (rows.length === 0) return null;
   const isPaper = use(IsPaper);
   const note = hint && <p className="note">{hint}</p>;
-  if (rows.length === 1 && !isPaper)
-    return (
-      <div className={`card breakdown ${className}`} data-table={title}>
-        <Facts facts={[title, ...columns].map((label, at) => [label, rows[0]![at]])} />
-        {children}
-        {note}
-      </div>
-    );
   return (
     <section className={isPaper ? className : `card breakdown ${className}`} data-table={title} data-wide={wide}>
       <table className={isPaper ? undefined : 'figures numeric'}>

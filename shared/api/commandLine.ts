@@ -36,7 +36,7 @@ More commands:
   sales    void, cancel, refunds, payment, hold, reprint, replace
   guests   will-call, pick-up, pass-list
   gate     admit, verify, clock, list, lists
-  cash     shift, shifts, recount, deposit
+  cash     shift, shifts, recount, deposit, deposits, bank
   office   event, package, clerk, attendance, site
   kiosks   status, trace, stop, invite, retire, backups, update
   losses   stolen, import, write-off, withhold, recover

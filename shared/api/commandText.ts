@@ -84,6 +84,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatCommand: ({ sale }, texts) => texts.correctPayment(sale),
     formatResult: (result, texts, site) => texts.nowPaid(describePayment(result, site)),
   },
+  paid: { formatCommand: ({ sale }, texts) => texts.paid(sale) },
   print: {
     formatCommand: ({ n, sale, receipt }, texts, { messages }) =>
       receipt ? texts.printReceipt(sale) : texts.printTickets(messages.common.tickets(n), sale),
@@ -137,6 +138,16 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   recount: {
     formatCommand: ({ shift, counted, reason }, texts, site) => texts.recounted(shift, formatMoney(counted, site), reason),
     formatResult: ({ count }, _texts, site) => describeCount(count, site),
+  },
+  bank: {
+    formatCommand({ action: { action } }, _texts, site) {
+      const { log, bagNumber } = site.messages.deposits;
+      if (action.kind === 'earlier') return log.earlier;
+      if (action.kind === 'take-back') return log.takeBack(action.deposit, action.reason);
+      return joinParts(log.make(formatMoney(action.total, site)), action.bag !== undefined && bagNumber(action.bag));
+    },
+    formatResult: ({ deposit }, texts, site) =>
+      deposit === null ? texts.done : `${site.messages.deposits.numbered(deposit.name)}, ${formatMoney(deposit.sums.total, site)}`,
   },
   hold: {
     formatCommand: ({ action }, texts, site) => describeHoldAction(action.action, texts, site),

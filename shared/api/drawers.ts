@@ -15,6 +15,8 @@ export type ReductionKind = (typeof REDUCTION_KINDS)[number];
  */
 export const WAYS_TO_LOWER_CASH = {
   admit: [],
+  // It keeps the amounts of closed drawers, and changes none.
+  bank: [],
   // The expected cash is as much lower than it would be. A check that is not there is short at closing, and an invoice needs a manager.
   buy: ['check', 'invoice'],
   cancel: ['cancellation'],
@@ -29,6 +31,7 @@ export const WAYS_TO_LOWER_CASH = {
   list: [],
   merge: ['edit', 'float'],
   package: [],
+  paid: [],
   payment: ['edit'],
   print: [],
   // It changes the count, and is listed beside the Z report.

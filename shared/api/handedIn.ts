@@ -1,6 +1,8 @@
 /** Words what a hand-in has entered like the commands that made those changes in the lost log. */
+
 import type { EventAction } from '../commands/events/event.format';
 import type { PublicFact } from '../domain/handIn/publicFacts';
+import { sumAmounts } from '../domain/money/deposit';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatTicketRanges } from '../i18n/ticketText';
@@ -154,6 +156,12 @@ function toChange(fact: PublicFact, { listName, shift, isNew }: CommandView<'mer
       return { op: 'shift', text: `${texts.floatCorrected(money(fact.value.float))} (${texts.shift(shift ?? texts.ofKiosk(fact.kiosk))})` };
     case 'closing':
       return { op: 'shift', text: texts.shiftClosed(shift ?? texts.ofKiosk(fact.kiosk), money(fact.value.counted)) };
+    case 'deposit': {
+      const { until, shifts, added, takenBack } = fact.value;
+      const { log } = site.messages.deposits;
+      const what = until === undefined ? log.make(money(sumAmounts(shifts, added?.cents).total)) : log.earlier;
+      return { op: 'bank', text: takenBack ? `${what} (${site.messages.deposits.takenBack})` : what };
+    }
     case 'recount':
       return { op: 'recount', text: texts.recounted(shift ?? texts.ofKiosk(fact.kiosk), money(fact.value.counted), fact.value.reason) };
   }

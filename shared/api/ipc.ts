@@ -68,6 +68,8 @@ export interface OpenSalesView {
   readonly remoteSales: readonly RemoteSale[];
   /** The sales that this kiosk has printed, and another has lately refunded because they were never paid. Omitted if there are none. */
   readonly printedUnpaid?: readonly string[];
+  /** The sales that this kiosk has handed over, and another has undone or refunded within the hour. Omitted if there are none. */
+  readonly takenBack?: readonly string[];
 }
 
 export interface ConsoleOutput {

@@ -128,10 +128,15 @@ export interface PrintJob {
   /**
    * Set for a shift report. `z` is the number of a final (Z) report, or null for an interim (X) report. The report's figures are not stored
    * in the job, because not every clerk may see them. If `drop` is set, the job is the slip of the safe drop with that request id.
+   * If `deposit` is set, it is the slip of the deposit with that number, and `shift` is 0.
    */
-  readonly report?: { readonly shift: number; readonly z: string | null; readonly drop?: string | undefined } | undefined;
+  readonly report?:
+    | { readonly shift: number; readonly z: string | null; readonly drop?: string | undefined; readonly deposit?: number | undefined }
+    | undefined;
   /** Set if the tickets are handed over at will-call. The job is dropped if they are picked up elsewhere first. */
   readonly handOver?: true | undefined;
+  /** Set if that is the rest of a sale; see `PickUpRest.after`. */
+  readonly after?: number | undefined;
   /** The clerk on whose behalf the tickets are claimed for printing. */
   readonly clerk: string;
   /** The tickets to print, or an empty list for a receipt or report. A job covers one sheet, one PDF file, or one ticket on roll paper. */

@@ -167,7 +167,7 @@ export type ExportQuery = z.infer<typeof exportSchema>;
 /** A report that can be saved as a PDF. `z` is a shift's formatted Z number, or null while it is open. */
 export const pdfSubjectSchema = z.discriminatedUnion('what', [
   z.strictObject({ what: z.literal('report'), query: reportQuerySchema }),
-  z.strictObject({ what: z.literal('deposit'), query: reportQuerySchema }),
+  z.strictObject({ what: z.literal('deposit'), deposit: z.int().min(1) }),
   z.strictObject({ what: z.literal('shift'), shift: z.int().min(0), z: nameIdSchema.nullable() }),
 ]);
 export type PdfSubject = z.infer<typeof pdfSubjectSchema>;

@@ -11,7 +11,7 @@ import type { PaymentCorrection } from '../domain/money/shifts';
 import type { FrozenView, LocalReserveView, ReserveView } from '../domain/reserves/reserves';
 import type { SaleExtras } from '../domain/sales/saleExtras';
 import type { ReplacementView, SoldItem } from '../domain/sales/sales';
-import type { PickedUp } from '../domain/sales/willCall';
+import type { PickedUp, PickUpRest } from '../domain/sales/willCall';
 import type { FaultKind } from '../domain/site/faults';
 import type { IncidentView } from '../domain/site/incidents';
 import type { KeyState } from '../domain/site/keys';
@@ -199,6 +199,12 @@ export interface SaleView extends SaleExtras {
   readonly isDrawerDue?: true;
   /** Set if the sale was kept for pick-up, and no longer waits. */
   readonly pickedUp?: PickedUp;
+  /** The kiosk that has handed over the sale's tickets last. Only that one may go on without saying what it has seen; see `rest`. */
+  readonly handedOverBy?: KioskId;
+  /** Set if the sale was picked up in part, and any kiosk may hand over the other tickets. */
+  readonly rest?: PickUpRest;
+  /** Set if only the kiosk that has made this card sale knows whether it was paid. */
+  readonly mayBeUnpaid?: true;
   /** How many times the receipt has been claimed for printing. */
   readonly receipts: number;
   /** The refunds and cancellations of the sale's tickets, oldest first. */

@@ -11,7 +11,9 @@ import { list, listPreview, lists } from './gate/list.format';
 import { verify } from './gate/verify';
 import { importLedger } from './handIn/import.format';
 import { merge } from './handIn/merge.format';
+import { bank } from './money/bank.format';
 import { deposit } from './money/deposit';
+import { deposits } from './money/deposits';
 import { payment } from './money/payment.format';
 import { recount } from './money/recount.format';
 import { shift } from './money/shift.format';
@@ -23,6 +25,7 @@ import { writeOff } from './reserves/writeOff.format';
 import { buy } from './sales/buy.format';
 import { cancel } from './sales/cancel.format';
 import { confirm } from './sales/confirm.format';
+import { paid } from './sales/paid.format';
 import { passList, passListPreview } from './sales/passList';
 import { print } from './sales/print.format';
 import { refunds } from './sales/refunds';
@@ -58,6 +61,7 @@ export const COMMANDS = [
   passListPreview,
   print,
   confirm,
+  paid,
   reprint,
   replace,
   admit,
@@ -75,6 +79,8 @@ export const COMMANDS = [
   shifts,
   recount,
   deposit,
+  deposits,
+  bank,
   attendance,
   show,
   status,

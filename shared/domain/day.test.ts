@@ -3,7 +3,8 @@ import {
   findNextTimeOfDay,
   fromDateTimeInput,
   getDayRange,
-  getLastMonth,
+  getMonth,
+  getWeek,
   parseDayRange,
   toDateInput,
   toDateTimeInput,
@@ -95,7 +96,7 @@ it.each([
   ['2027-01-01T00:30:00-08:00', '2026-12-01T00:00:00-08:00', '2027-01-01T00:00:00-08:00'],
   ['2026-12-31T23:30:00-08:00', '2026-11-01T00:00:00-07:00', '2026-12-01T00:00:00-08:00'],
 ])('the last month at %s is that of the site, also if its clocks have changed', (now, from, to) => {
-  expect(getLastMonth(Date.parse(now), 'America/Los_Angeles')).toEqual({ from: Date.parse(from), to: Date.parse(to) });
+  expect(getMonth(Date.parse(now), 'America/Los_Angeles', 1)).toEqual({ from: Date.parse(from), to: Date.parse(to) });
 });
 
 it.each([
@@ -108,4 +109,13 @@ it.each([
     return (toWallClock(at + 999, timeZone) - at) / 60_000;
   };
   expect([-86_400, -1, 0, 86_400].map(readOffset)).toEqual([minutesBefore, minutesBefore, minutesAfter, minutesAfter]);
+});
+
+it.each([
+  // The clocks go forward on March 14.
+  ['2027-03-14T23:00:00-07:00', 7, '2027-03-14T00:00:00-08:00', '2027-03-21T00:00:00-07:00'],
+  ['2027-03-14T23:00:00-07:00', 1, '2027-03-08T00:00:00-08:00', '2027-03-15T00:00:00-07:00'],
+  ['2027-01-01T00:00:00-08:00', 6, '2026-12-26T00:00:00-08:00', '2027-01-02T00:00:00-08:00'],
+])('the week of %s that begins on weekday %i runs from %s to %s', (now, firstWeekday, from, to) => {
+  expect(getWeek(Date.parse(now), 'America/Los_Angeles', firstWeekday)).toEqual({ from: Date.parse(from), to: Date.parse(to) });
 });

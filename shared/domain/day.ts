@@ -65,11 +65,17 @@ export function getDayRange(now: number, timeZone: string, daysAgo: number): Day
   return toDayRange(Math.floor(toWallClock(now, timeZone) / DAY_MS) * DAY_MS - daysAgo * DAY_MS, timeZone);
 }
 
-/** Returns the whole days of the calendar month before that of `now`, in the given time zone. */
-export function getLastMonth(now: number, timeZone: string): DayRange {
+/** Returns the week that `now` is in, in the given time zone. It begins on `firstWeekday`, which is 1 for Monday and 7 for Sunday. */
+export function getWeek(now: number, timeZone: string, firstWeekday: number): DayRange {
+  const daysAgo = (new Date(toWallClock(now, timeZone)).getUTCDay() - firstWeekday + 7) % 7;
+  return { from: getDayRange(now, timeZone, daysAgo).from, to: getDayRange(now, timeZone, daysAgo - 6).to };
+}
+
+/** Returns the calendar month that lies `monthsAgo` months before that of `now`, in the given time zone. */
+export function getMonth(now: number, timeZone: string, monthsAgo: number): DayRange {
   const today = new Date(toWallClock(now, timeZone));
-  const getStart = (monthsAgo: number) => fromWallClock(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - monthsAgo), timeZone);
-  return { from: getStart(1), to: getStart(0) };
+  const getStart = (ago: number) => fromWallClock(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - ago), timeZone);
+  return { from: getStart(monthsAgo), to: getStart(monthsAgo - 1) };
 }
 
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */

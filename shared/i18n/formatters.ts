@@ -115,6 +115,11 @@ export function putsMonthFirst(region: string): boolean {
   return getConventions(region).isMonthFirst;
 }
 
+/** Returns the day on which the region's week begins: 1 for Monday, up to 7 for Sunday. */
+export function getFirstWeekday(region: string): number {
+  return (new Intl.Locale('und', { region }) as Intl.Locale & { getWeekInfo(): { firstDay: number } }).getWeekInfo().firstDay;
+}
+
 export function getDecimalMark(region: string): '.' | ',' {
   return getConventions(region).decimalMark;
 }

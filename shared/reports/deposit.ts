@@ -27,7 +27,7 @@ export function defineDrops(paid: PeriodMovements | undefined, text: ReportText)
   });
 }
 
-export function defineDepositByShift({ shifts }: Deposit, text: ReportText) {
+export function defineDepositByShift({ shifts }: Pick<Deposit, 'shifts'>, text: ReportText) {
   const { deposit: texts, safeDrop, shift, reports } = text.messages;
   return defineTable(shifts, {
     title: texts.byShift,
@@ -49,7 +49,7 @@ export function defineDepositByShift({ shifts }: Deposit, text: ReportText) {
   });
 }
 
-export function defineDepositChecks({ checks }: Deposit, text: ReportText) {
+export function defineDepositChecks({ checks }: Pick<Deposit, 'checks'>, text: ReportText) {
   const { deposit: texts, tables, reports, result } = text.messages;
   return defineTable(checks, {
     title: texts.checkList,

@@ -12,7 +12,21 @@ export const NAME_LENGTH_MAX = 120;
 export const TIME_OPTIONS = ['starts', 'ends', 'sales-end', 'until'];
 const TIME_OF_DAY_START = /^(\d\d?[:.h]\d\d|(\d\d?([:.h]\d\d)? ?)?[ap]\.?m\.?)( |$)/i;
 /** The options whose value is a list, in every command that has them. Its commas may have spaces around them. */
-const LIST_OPTIONS = ['price', 'quota', 'check-id', 'ticket', 'tickets', 'events', 'may', 'pay', 'header', 'without', 'with', 'checks'];
+const LIST_OPTIONS = [
+  'price',
+  'quota',
+  'check-id',
+  'ticket',
+  'tickets',
+  'events',
+  'may',
+  'pay',
+  'header',
+  'without',
+  'with',
+  'checks',
+  'shifts',
+];
 
 /** Maps the name of each command-line option, without the leading dashes, to its value. */
 export type Options = ReadonlyMap<string, string>;

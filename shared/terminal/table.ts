@@ -10,6 +10,7 @@ import { attendanceWords } from './gate/attendance';
 import { listPreviewWords, listsWords, listWords } from './gate/list';
 import { verifyWords } from './gate/verify';
 import { importWords } from './handIn/import';
+import { bankWords, depositsWords } from './money/bank';
 import { depositWords } from './money/deposit';
 import { paymentWords } from './money/payment';
 import { recountWords } from './money/recount';
@@ -55,6 +56,7 @@ export const WORDS: { readonly [Op in keyof ResponsesByOp]: CommandWords<Respons
   'pass-list-preview': passListPreviewWords,
   print: printWords,
   confirm: confirmWords,
+  paid: confirmWords,
   reprint: reprintWords,
   replace: replaceWords,
   admit: admitWords,
@@ -72,6 +74,8 @@ export const WORDS: { readonly [Op in keyof ResponsesByOp]: CommandWords<Respons
   shifts: shiftsWords,
   recount: recountWords,
   deposit: depositWords,
+  deposits: depositsWords,
+  bank: bankWords,
   attendance: attendanceWords,
   show: showWords,
   status: statusWords,

@@ -155,6 +155,8 @@ function assembleCounter(base: Base, options: KioskOptions, { dataFolder, saved 
     findSale: (id) => engine.findSale(id),
     getFormat: () => service.format,
     getSignIn: () => session.signInCount,
+    getLog: () => engine.shop,
+    buildBaseFields: () => submitter.buildBaseFields({ clerk: session.clerk?.id }),
   });
   const actions = new Actions(outbox, cards);
   const pinReset = new PinReset({ ...base, submitter });

@@ -58,7 +58,13 @@ async function createCounter() {
   const outbox = new Outbox({ file: tempPath('actions.json'), notes: questions, resume: () => expect.unreachable(), log });
   // This waits for the last write, which must not outlast the test's folder.
   onTestFinished(() => outbox.forgetDurably([]));
-  const cards = new CardSales(outbox, questions, { findSale, getFormat: () => VENUE_SETTINGS, getSignIn: () => session.signInCount });
+  const cards = new CardSales(outbox, questions, {
+    findSale,
+    getFormat: () => VENUE_SETTINGS,
+    getSignIn: () => session.signInCount,
+    getLog: () => shop,
+    buildBaseFields: () => expect.unreachable(),
+  });
   const actions = new Actions(outbox, cards);
   const session = createSession(shop, {
     pins: { check: async () => ({ isRight: true, waitMs: 0 }) },

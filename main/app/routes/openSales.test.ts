@@ -15,7 +15,8 @@ function openKiosk(items: object[] = ITEMS) {
     reserve: { unreported: [] as string[] },
   };
   const jobs: object[] = [];
-  const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items });
+  const reversals: object[] = [];
+  const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items, reversals });
   const subscribe = vi.fn();
   const unpaid = new Set<string>();
   const refundedElsewhere: string[] = [];
@@ -37,7 +38,7 @@ function openKiosk(items: object[] = ITEMS) {
     vi.advanceTimersByTime(ms);
     return [...openSales.view().unprinted, ...openSales.view().remoteSales].map((ref) => ref.sale);
   };
-  return { view, jobs, unpaid, refundedElsewhere, openSales, listedAfter };
+  return { view, jobs, reversals, unpaid, refundedElsewhere, openSales, listedAfter };
 }
 
 it('names the unpaid sales that it has printed', () => {
@@ -46,6 +47,18 @@ it('names the unpaid sales that it has printed', () => {
   refundedElsewhere.push('own', 'other');
   listedAfter();
   expect(openSales.view().printedUnpaid).toEqual(['own']);
+});
+
+it.each([
+  [2, 1, ['own']],
+  [1, 1, undefined],
+  [2, 9, undefined],
+])('if kiosk %i takes back ticket %i after a hand-over of ticket 1 here, it names %j', (kiosk, number, takenBack) => {
+  const { jobs, reversals, openSales, listedAfter } = openKiosk();
+  jobs[0] = { kind: 'tickets', sale: 'own', state: 'done', handOver: true, at: Date.now(), copy: null, tickets: [{ ...TICKET, copy: 0 }] };
+  reversals.push({ kiosk, items: [{ event: 'match', tickets: [number] }] });
+  listedAfter();
+  expect(openSales.view().takenBack).toEqual(takenBack);
 });
 
 it('lists sales that only the ledger has before those of the log', () => {

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { OpenSalesView, RemoteSale } from '../../../shared/api/ipc';
-import { isAwaitingDecision, isInProgress } from '../../../shared/api/printing';
+import { isAwaitingDecision, isClaimed, isInProgress } from '../../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../../shared/api/service';
 import { isUsedUp, listUnprintedTickets } from '../../../shared/api/unprinted';
-import { MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
+import type { KioskId } from '../../../shared/ballot';
+import { HOUR_MS, MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
 import type { PrintQueue } from '../../io/printing';
 import { hasOldCode, includesTicket, type TicketRef } from '../../io/printing/jobs';
 import type { RunningKiosk } from '../kiosk';
@@ -55,15 +56,26 @@ export class OpenSales {
       [...unindexedSales, ...indexedSales.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]),
     );
     const printedUnpaid = this.kiosk.reports.listUnpaidElsewhere(view.kiosk.id).filter((sale) => this.queue.forSale(sale).length > 0);
+    const takenBack = this.listTakenBack(view.kiosk.id).filter((sale) => !printedUnpaid.includes(sale));
     const nextView = {
       version: this.currentView.version,
       unprinted: [...localSales.values()].filter((ref) => !isBeingCancelled(view, ref.requestId) && !this.kiosk.cards.isUnpaid(ref)),
       remoteSales: this.findRemoteSales(indexedSales, view),
       ...(printedUnpaid.length > 0 && { printedUnpaid }),
+      ...(takenBack.length > 0 && { takenBack }),
     };
     if (isDeepStrictEqual(nextView, this.currentView)) return;
     this.currentView = { ...nextView, version: nextView.version + 1 };
     this.onChange();
+  }
+
+  private listTakenBack(self: KioskId): string[] {
+    const recentJobs = this.queue.view().jobs.filter((job) => job.handOver && isClaimed(job) && Date.now() - job.at < HOUR_MS);
+    return [...Map.groupBy(recentJobs, ({ sale }) => sale)].flatMap(([sale, jobs]) => {
+      const tickets = jobs.flatMap((job) => job.tickets);
+      const items = this.kiosk.service.sale(sale)?.reversals.flatMap((reversal) => (reversal.kiosk === self ? [] : reversal.items)) ?? [];
+      return items.some(({ event, tickets: numbers }) => numbers.some((number) => includesTicket(tickets, { event, number }))) ? sale : [];
+    });
   }
 
   /** Reports whether a sale has a ticket that needs paper, and either awaits a clerk's decision or is neither printed nor queued. */

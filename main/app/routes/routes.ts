@@ -1,6 +1,7 @@
 import type { RouteTable } from '../../../shared/api/ipc';
 import { createBackupRoutes } from './areas/backups';
 import { createDemoRoutes } from './areas/demo';
+import { createDepositRoutes } from './areas/deposits';
 import { createExportRoutes } from './areas/exports';
 import { createImportRoutes } from './areas/imports';
 import { createLogRoutes } from './areas/log';
@@ -26,6 +27,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     ...createImportRoutes(deps),
     ...createSalesRoutes(deps),
     ...createShiftRoutes(deps),
+    ...createDepositRoutes(deps),
     ...createExportRoutes(deps),
     ...createPrintRoutes(deps),
     ...createBackupRoutes(deps),

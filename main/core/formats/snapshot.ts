@@ -7,6 +7,7 @@ import { holdSchema } from '../../../shared/domain/events/events';
 import { packageSchema } from '../../../shared/domain/events/packageSpec';
 import { guestListSchema } from '../../../shared/domain/gate/lists';
 import { clerkSchema, logTagSchema, saleSecretSchema } from '../../../shared/domain/ids';
+import { depositRecordSchema } from '../../../shared/domain/money/depositRecord';
 import { PAYMENT_KINDS } from '../../../shared/domain/money/money';
 import { centsSchema } from '../../../shared/domain/money/payment';
 import { reservesSchema } from '../../../shared/domain/reserves/reserves';
@@ -226,6 +227,10 @@ export const snapshotHeaderSchema = z.strictObject({
   corrections: z.array(correctionSchema).readonly().optional(),
   /** Omitted if there are none. */
   recounts: z.array(recountSchema).readonly().optional(),
+  /** Oldest first. Omitted if there are none. */
+  deposits: z.array(depositRecordSchema).readonly().optional(),
+  /** How many shifts were closed before the log had deposits. Omitted if none were, or if none of them was banked. */
+  olderShifts: countSchema,
   /** The kiosks' offline reserves. This field is absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */
@@ -236,6 +241,8 @@ export const snapshotHeaderSchema = z.strictObject({
   replacements: z.array(replacementSchema).readonly().optional(),
   /** The references of checks and invoices, by the row of their sale. Omitted if there are none. */
   references: z.array(z.tuple([rowSchema, z.string()])).optional(),
+  /** The kiosks that have taken over the rest of a pick-up, by the row of its sale. Omitted if there are none. */
+  keepers: z.array(z.tuple([rowSchema, kioskIdSchema])).optional(),
   /** The guest lists. Omitted if there are none. */
   lists: z.array(guestListSchema).readonly().optional(),
   /** The number of the oldest row in each table. */

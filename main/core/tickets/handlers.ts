@@ -8,11 +8,13 @@ import { admit } from './gate/commands/admitGroup';
 import { list } from './gate/commands/list';
 import { merge } from './handIn/merge';
 import type { CommandHandler } from './handler';
+import { bank } from './money/commands/bank';
 import { payment } from './money/commands/payment';
 import { recount, shift } from './money/commands/shift';
 import { importSale, lend, settle, writeOff } from './reserves/commands/reserve';
 import { withhold } from './reserves/commands/withhold';
 import { buy } from './sales/commands/buy';
+import { paid } from './sales/commands/paid';
 import { confirm, print } from './sales/commands/print';
 import { replace } from './sales/commands/replace';
 import { cancel, voidSale } from './sales/commands/reversal';
@@ -24,6 +26,7 @@ import { update } from './site/commands/update';
 /** The handler of each command. The compiler checks that none is missing. */
 export const HANDLERS = {
   admit,
+  bank,
   buy,
   cancel,
   change,
@@ -37,6 +40,7 @@ export const HANDLERS = {
   list,
   merge,
   package: ticketPackage,
+  paid,
   payment,
   print,
   recount,

@@ -21,7 +21,9 @@ export { chainHash, INITIAL_HASH } from './hashChain';
 export { findOpenedShift, Ledger, listFollowUps, listSubjects, withoutFirstPrints } from './ledger';
 export { listChecks, listInvoices, toReferencedSale } from './money/bankChecks';
 export { type Booking, bookRefund, bookSale, sumTakings } from './money/bookings';
+export { listUndeposited, summarizeDeposit } from './money/commands/bank';
 export { findShiftNumber } from './money/commands/merge';
+export { sumLateCash, toDepositAmounts } from './money/deposits';
 export {
   createRefundShiftFinder,
   type FindRefundShift,
@@ -32,7 +34,7 @@ export {
   toCancellation,
   toShiftRefund,
 } from './money/shiftRefunds';
-export { toRefund, toShiftView, toTransaction } from './money/shifts';
+export { toBookedRefund, toRefund, toShiftView, toTransaction } from './money/shifts';
 export { checkOnSale, type Refused, refuse, unknownEventMessage } from './refusals';
 export type { RecallingCommand } from './reserves/commands/recall';
 export { findSellable, planWithholding } from './reserves/commands/withhold';
@@ -41,7 +43,7 @@ export type { StoredResult } from './resultTable';
 export { resolvePayment } from './sales/commands/buy';
 export { findNewHistory } from './sales/commands/handIn';
 export { findCancelTarget } from './sales/commands/reversal';
-export { findPickedUp } from './sales/pickUps';
+export { findPickedUp, findRest, isClaimedHere } from './sales/pickUps';
 export { isUndo, type Reversal } from './sales/reversals';
 export { SaleMatcher, type SaleReportFields } from './sales/saleRow';
 export {

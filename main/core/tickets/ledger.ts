@@ -632,6 +632,7 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]) {
     unclaimReceipt: () => marks.receipts--,
     // A sale that is kept for pick-up is printed only through the log.
     setHandOver() {},
+    takeOver() {},
     confirm(_, ticketIndex) {
       marks.confirmed[ticketIndex] = true;
     },

@@ -37,6 +37,8 @@ const OUTCOMES = {
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   recount: 'ok recount_open recount_unknown',
+  bank: 'ok deposit_not_closed deposit_has_shift deposit_differs deposit_unknown deposit_taken_back deposit_empty',
+  paid: 'ok unknown_sale',
   shift: 'ok shift_open_already shift_closed drawer_short float_spent',
   change: 'ok change_pending no_such_kiosk withdrawn',
   enrol: 'ok number_taken enrolment_of_other',
@@ -182,6 +184,7 @@ function drawCommand(random: Random, shop: ShopState, earlierCommands: readonly 
     { op: 'replace', sale, tickets: sometimes(0.6, someTickets), seed: String(earlierCommands.length).padStart(32, '0') },
     { op: 'payment', sale, payment: pick({ kind: 'cash' }, noCash) },
     { op: 'print', sale, ...pages, handOver: (target?.pickUp !== undefined && earlierCommands.length % 4 > 0) || undefined },
+    ...(target?.rest ? Array(4).fill({ op: 'print', sale, tickets: someTickets, handOver: true, after: pick(1, target.rest.after) }) : []),
     { op: 'confirm', sale, ...pages, missing: sometimes(0.7, Array(pages.tickets.length || 1).fill(pick(0, 0, 1))) },
     { op: 'event', action: eventAction },
     { op: 'shift', action: shiftAction },
@@ -234,6 +237,15 @@ function drawRecount(random: Random): Command {
   return { op: 'recount', ...fields, shift: random.int(1, 2), counted: random.pick([0, 1_700]), reason: 'Mistyped' };
 }
 
+/** Generates the commands that only record what has become of the money. */
+function drawRecord(random: Random, shop: ShopState): Command {
+  const fields = { requestId: `d${shop.applied}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  const shifts = random.pick([undefined, [{ shift: random.int(1, 2) }]]);
+  const make = { op: 'bank', action: { kind: 'make', total: random.pick([0, 0, 1_700]), ...(shifts && { shifts }) } } as const;
+  const takeBack = { op: 'bank', action: { kind: 'take-back', deposit: 1, reason: 'Wrong' } } as const;
+  return { ...random.pick([make, make, takeBack, { op: 'paid', sale: `${random.int(1, shop.applied)}.1` } as const]), ...fields };
+}
+
 function throughJson(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
@@ -260,6 +272,7 @@ function drawLog(seed: number) {
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, shop, commands, at));
     const rareCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
     if (recountRandom.chance(0.1)) rareCommands.push(drawRecount(recountRandom));
+    if (recountRandom.chance(shop.shifts.closedCount > 0 ? 0.5 : 0.05)) rareCommands.push(drawRecord(recountRandom, shop));
     value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rareCommands] };
   }
   return { seed, shop, entries };
@@ -279,6 +292,7 @@ function readState(shop: ShopState) {
     [...shop.packages.values()],
     [...shop.clerks.values()],
     shop.shifts.list(null, 99),
+    shop.deposits,
   ];
 }
 

@@ -21,7 +21,9 @@ it.for(LOG_FILES)('the logs in %s give the hashes and snapshots of release 0.8.0
 
 it.for(LOG_FILES)('the fields of the header keep their order in the snapshot of %s', (file) => {
   const order = `format slot time hash version locality pools packages membership logTags clerks resetCodeHash updates openShifts lastShift
-    corrections recounts reserves reportedSince roster epochs replacements references lists firstRows`.split(/\s+/);
+    corrections recounts deposits olderShifts reserves reportedSince roster epochs replacements references keepers lists firstRows`.split(
+    /\s+/,
+  );
   let shop = new ShopState();
   const create = () => {
     shop = new ShopState();

@@ -19,7 +19,7 @@ import { restoreGate, saveGate } from './gate/state';
 import type { State } from './handler';
 import { commandFingerprint, findHandler } from './handlers';
 import { HashChain, INITIAL_HASH } from './hashChain';
-import { restoreMoney, saveMoney } from './money/state';
+import { beforeNewVersion, restoreMoney, saveMoney } from './money/state';
 import { refuse, refuseCancelled, refuseExpired, refuseReusedId, refuseWithdrawnChange } from './refusals';
 import { recoverReserves } from './reserves/recovery';
 import { restoreReserves, saveReserves } from './reserves/state';
@@ -65,6 +65,7 @@ export class ShopState implements State {
   readonly sales: State['sales'];
   readonly reversals: State['reversals'];
   readonly shifts: State['shifts'];
+  readonly deposits: State['deposits'];
   readonly admissions: State['admissions'];
   readonly scans: State['scans'];
   readonly lists: State['lists'];
@@ -97,7 +98,7 @@ export class ShopState implements State {
     ({ inventory: this.inventory, packages: this.packages } = restoreEvents(header));
     ({ reserves: this.reserves } = restoreReserves(header, this.inventory));
     ({ sales: this.sales, reversals: this.reversals } = restoreSales(header, this.tables, this));
-    ({ shifts: this.shifts } = restoreMoney(header, this.tables, this));
+    ({ shifts: this.shifts, deposits: this.deposits } = restoreMoney(header, this.tables, this));
     ({
       admissions: this.admissions,
       scans: this.scans,
@@ -223,6 +224,7 @@ export class ShopState implements State {
         recoverReserves(this, slot, value, this.site.recover(slot, value), membersBefore.length);
         return [];
       case 'version':
+        beforeNewVersion(this, value.version);
         this.site.raiseVersion(value.version);
         return [];
       case 'configuration':
@@ -438,12 +440,15 @@ const HEADER_ORDER: Record<keyof SnapshotHeader, null> = {
   lastShift: null,
   corrections: null,
   recounts: null,
+  deposits: null,
+  olderShifts: null,
   reserves: null,
   reportedSince: null,
   roster: null,
   epochs: null,
   replacements: null,
   references: null,
+  keepers: null,
   lists: null,
   firstRows: null,
 };

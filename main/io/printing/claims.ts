@@ -59,7 +59,8 @@ export class Claims {
   /** The guest has been served elsewhere, so the clerk has nothing to decide about this job, or about the sale's others that wait. */
   private async dropHandOver(refused: PrintJob): Promise<void> {
     const sale = this.deps.findSale(refused.sale);
-    const isLost = (job: PrintJob) => job.handOver && job.state === 'queued' && sale !== null && isPickedUpElsewhere(sale, this.deps.kiosk);
+    const isLost = (job: PrintJob) =>
+      job.handOver && job.state === 'queued' && sale !== null && isPickedUpElsewhere(sale, this.deps.kiosk, job.after);
     await Promise.all([refused, ...this.jobs.forSale(refused.sale).filter(isLost)].map((job) => this.jobs.remove(job)));
     this.inFlight.delete(refused.id);
   }
@@ -99,7 +100,13 @@ export class Claims {
   private sendClaim(job: PrintJob): Promise<Response> {
     // After a refund, the job is claimed again with fewer tickets, which is another request.
     const id = `${job.id}-claim-${job.tickets.length}`;
-    return this.deps.execute({ op: 'print', id, ...toTarget(job), ...(job.handOver && { handOver: true }) });
+    return this.deps.execute({
+      op: 'print',
+      id,
+      ...toTarget(job),
+      ...(job.handOver && { handOver: true }),
+      ...(job.after && { after: job.after }),
+    });
   }
 }
 

@@ -53,8 +53,10 @@ export interface PrintOrder {
   /** The tickets to print. By default, all tickets of the sale are printed. */
   readonly tickets?: readonly TicketRef[] | undefined;
   readonly receipt?: boolean | undefined;
-  /** Set if the clerk hands the tickets over at will-call; see `isHandOver`. */
+  /** Set if the clerk hands the tickets over at will-call; see `planHandOver`. */
   readonly handOver?: boolean | undefined;
+  /** For the rest of a sale: `PickUpRest.after`, as the clerk has seen it. */
+  readonly after?: number | undefined;
   /** Whether to skip tickets that are already queued but not yet claimed. Otherwise such a ticket makes the whole order fail. */
   readonly skipQueued?: boolean;
   readonly printer: string | null;

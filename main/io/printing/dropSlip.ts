@@ -2,7 +2,7 @@ import type { CashMovement, ShiftHeader } from '../../../shared/domain/money/shi
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { findClerkName, formatDateAndTime, type PrintContext } from './format';
-import { BOLD, gap, paragraph, rule, type Slip, stack } from './slip';
+import { type Block, BOLD, gap, paragraph, rule, type Slip, stack } from './slip';
 
 /** The room for a signature, in dots. It is about 12 mm. */
 const SIGNATURE_HEIGHT = 96;
@@ -11,14 +11,6 @@ const SIGNATURE_HEIGHT = 96;
 export function layOutDropSlip(drop: CashMovement, { shift }: ShiftHeader, kioskName: string, context: PrintContext): Slip {
   const { site } = context;
   const { safeDrop: texts, shift: labels } = CATALOGUES[context.language];
-  const layOutSignature = (label: string, clerk: string | null) =>
-    stack([
-      gap(18),
-      paragraph(label),
-      ...(clerk === null ? [] : [paragraph(findClerkName(clerk, context), BOLD)]),
-      gap(SIGNATURE_HEIGHT),
-      rule('thin'),
-    ]);
   return {
     label: texts.title,
     header: [paragraph(site.place || site.id, BOLD), paragraph(texts.title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],
@@ -26,9 +18,16 @@ export function layOutDropSlip(drop: CashMovement, { shift }: ShiftHeader, kiosk
       paragraph(formatMoney(drop.cents, site), { ...BOLD, size: 72, maxHeight: 96 }),
       paragraph(labels.owner(kioskName, shift), BOLD),
       paragraph(formatDateAndTime(drop.at, context)),
-      layOutSignature(texts.droppedBy, drop.clerk),
-      layOutSignature(drop.approver === null ? texts.witnessedBy : texts.approvedBy, drop.approver),
+      layOutSignature(texts.droppedBy, findClerkName(drop.clerk, context)),
+      layOutSignature(
+        drop.approver === null ? texts.witnessedBy : texts.approvedBy,
+        drop.approver && findClerkName(drop.approver, context),
+      ),
       paragraph(texts.keep),
     ],
   };
+}
+
+export function layOutSignature(label: string, name: string | null): Block {
+  return stack([gap(18), paragraph(label), ...(name === null ? [] : [paragraph(name, BOLD)]), gap(SIGNATURE_HEIGHT), rule('thin')]);
 }

@@ -8,6 +8,7 @@ export type WriteResult = { readonly ok: true; readonly file: string } | { reado
 
 /** Returns the path of a job's PDF. The event and the sale make the name readable, and the job id makes it unique. */
 function getPdfPath(folder: string, job: PrintJob): string {
+  if (job.report?.deposit !== undefined) return path.join(folder, `deposit-${job.report.deposit}-${job.id}.pdf`);
   if (job.report?.drop !== undefined) return path.join(folder, `safe-drop-shift-${job.report.shift}-${job.id}.pdf`);
   if (job.report !== undefined)
     return path.join(folder, `${nameShiftReport(job.report)}-printed-${new Date(job.at).getFullYear()}-${job.id}.pdf`);

@@ -52,6 +52,21 @@ it('of two queues that hand a sale over at once, one prints all originals, and t
   await vi.waitFor(() => expect(pages[3]).toBe('kiosk 2: 1, copy 1'), 5_000);
 });
 
+it('of two queues that hand over the rest at once, one prints it, and the other is left with nothing to decide', async () => {
+  const { shop, pages, startKiosk } = keepForPickUp();
+  applyOne(shop, { op: 'print', kiosk: 3, handOver: true, sale: SALE, tickets: [{ event: 'match', number: 1 }] });
+  const sale = shop.sale(SALE)!;
+  const queues = [1, 2].map((kiosk) => startKiosk(kiosk).queue);
+  await Promise.all(
+    queues.map((queue) => queue.add({ sale, clerk: 'ann', printer: PRINTER, paper: 'roll80', handOver: true, ...sale.rest })),
+  );
+  await vi.waitFor(
+    () => expect(queues.map((queue) => queue.forSale(SALE).map(({ state }) => state))).toEqual([['done', 'done'], []]),
+    5_000,
+  );
+  expect(pages).toEqual(['kiosk 1: 2, copy 0', 'kiosk 1: 3, copy 0']);
+});
+
 it('a cut-off kiosk queues no hand-over', async () => {
   const { queue, print } = keepForPickUp().startKiosk(1, { isOffline: () => true });
   await expect(print()).rejects.toThrow('a pick-up needs the network');

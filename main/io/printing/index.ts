@@ -1,4 +1,5 @@
 export { CupsSpooler } from './cups';
+export { layOutDepositSlip } from './depositSlip';
 export { type Driver, type Drivers, findDriver, printPage, testReceiptPrinter, testUsbCandidate } from './drivers';
 export { layOutDropSlip } from './dropSlip';
 export { listForeignPrinters, ReceiptSpooler } from './escpos/spooler';

@@ -19,7 +19,7 @@ import { Claims } from './claims';
 import { CONFIRM_RETRY_MS, Confirmations } from './confirmations';
 import { mustWaitForNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { pdfExists } from './folder';
-import { isHandOver } from './handOver';
+import { planHandOver } from './handOver';
 import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Loop } from './loop';
 import { Printers } from './printers';
@@ -132,11 +132,11 @@ export class PrintQueue {
    * Adds a sale's tickets or its receipt to the queue. Resolves with the ids of the jobs once they are durable.
    * @throws Error with a message for the clerk
    */
-  async add({ sale, clerk, tickets, receipt = false, skipQueued = false, handOver, ...target }: PrintOrder): Promise<readonly string[]> {
+  async add({ sale, clerk, tickets, receipt = false, skipQueued = false, ...target }: PrintOrder): Promise<readonly string[]> {
     const { printer, paper } = this.printers.withLoadedPaper(target);
     if (this.printers.isRemoved(printer)) throw appError('printer_removed');
     if (!(await this.claims.releaseUnused(sale.sale))) throw appError('print_unreleased');
-    const handOverField = !receipt && isHandOver(this.deps, sale.sale, handOver) && ({ handOver: true } as const);
+    const handOverField = !receipt && planHandOver(this.deps, sale.sale, target);
     const requestedTickets = receipt
       ? []
       : (tickets ?? sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number }))));
@@ -177,12 +177,13 @@ export class PrintQueue {
   }
 
   /**
-   * Queues an X or Z report, or the slip of a safe drop, and removes any failed jobs for the same shift or drop. Neither is claimed in the
+   * Queues an X or Z report, or the slip of a safe drop or a deposit, and removes any failed jobs for the same. None is claimed in the
    * log, so it can be printed while the kiosk is offline. Resolves with the job's id once it is durable.
    * @throws Error with a message for the clerk
    */
   async addReport(report: NonNullable<PrintJob['report']>, slip: Slip, clerk: string): Promise<string> {
-    const isSameShift = (job: PrintJob) => job.report?.shift === report.shift && job.report.drop === report.drop;
+    const isSameShift = (job: PrintJob) =>
+      job.report?.shift === report.shift && job.report.drop === report.drop && job.report.deposit === report.deposit;
     if (this.jobs.unfinishedForSale(NO_SALE).some((job) => isSameShift(job) && job.report?.z === report.z))
       throw appError('report_under_way');
     const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.choice), kind: 'report', report };
@@ -364,7 +365,7 @@ export class PrintQueue {
     const sale = this.deps.findSale(job.sale);
     if (!isAwaitingDecision(job) || sale === null) throw appError('print_not_failed');
     // A hand-over that has no claim is still one. With a claim, its page may have come out, and the clerk has asked for a copy.
-    const order = { tickets: job.tickets, receipt: job.kind === 'receipt', handOver: job.handOver && !isClaimed(job) };
+    const order = { tickets: job.tickets, receipt: job.kind === 'receipt', handOver: job.handOver && !isClaimed(job), after: job.after };
     const ids = await this.add({ sale, clerk: job.clerk, ...order, ...choice });
     if (job.kind === 'receipt') await this.remove(job);
     return ids;

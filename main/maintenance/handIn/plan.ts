@@ -159,7 +159,10 @@ class Planner {
     const admissions = wholeHistory.admissions.map(({ byCount, ...admission }) =>
       byCount && supports(shop, 'countedEntries') ? { ...admission, byCount } : admission,
     );
-    const history = { ...wholeHistory, reversals, admissions };
+    // Until then, a pick-up in part is entered as a whole one.
+    const { handOver } = wholeHistory;
+    const whole = handOver && !supports(shop, 'partialPickUps') && { handOver: { kiosk: handOver.kiosk, at: handOver.at } };
+    const history = { ...wholeHistory, reversals, admissions, ...whole };
     const news = own === null ? history : findNewHistory(shop, own, withLateCancellation(shop, own, history));
     const command: PlannedImport = {
       op: 'import',

@@ -21,6 +21,7 @@ import {
   findVisit,
   formatSaleId,
   identifySoldTicket,
+  isClaimedHere,
   Ledger,
   listFacts,
   listReserveNumbers,
@@ -340,6 +341,8 @@ export function toHandedInSale(
     const count = byCount && countEntries(shop, sale, identifySoldTicket(sale, ticketIndex).pool, visit);
     return { ...admission, ticketIndex, ...(count && { byCount: count }) };
   });
+  const claimed = [...sale.claims.keys()].filter((ticketIndex) => isClaimedHere(sale, ticketIndex));
+  const part = claimed.length < sale.claims.length && { ticketIndexes: claimed };
   return {
     sale: {
       sale: toTicketSaleId(formatSaleId(sale), secret),
@@ -357,7 +360,7 @@ export function toHandedInSale(
       ...(gaveUp && { gaveUp }),
     },
     // A hand-over has no slot, so it belongs only to a whole history.
-    history: { reversals, admissions, ...(afterSlot === 0 && sale.handOver?.first && { handOver: sale.handOver.first }) },
+    history: { reversals, admissions, ...(afterSlot === 0 && sale.handOver?.first && { handOver: { ...sale.handOver.first, ...part } }) },
     claims: [...sale.claims],
   };
 }

@@ -1,4 +1,5 @@
 /** Carries out a plan: through a running kiosk, or directly on a state. */
+
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { KioskId } from '../../../shared/ballot';
 import type { CommandBase } from '../../../shared/commands';
@@ -8,6 +9,7 @@ import type { OfflineSalesReport } from '../../../shared/commands/reserves/settl
 import type { WithholdCommand } from '../../../shared/commands/reserves/withhold.format';
 import type { StolenCommand } from '../../../shared/commands/site/stolen.format';
 import { MAX_SALES_PER_SETTLE } from '../../../shared/domain/reserves/reserves';
+import { supports } from '../../../shared/domain/site/features';
 import type { OfflineCommand } from '../../core/formats/ledger';
 import type { Value } from '../../core/formats/values';
 import type { ShopReader } from '../../core/tickets';
@@ -32,7 +34,10 @@ function* buildCommands(stages: LedgerPlan['stages'], size: number, { engine, bu
   const build = (command: PlannedCommand): EnteredCommand => {
     if (command.op === 'stolen') return { op: 'stolen', ...buildBaseFields(), kiosks: [command.kiosk] };
     if (command.op !== 'import') return { ...command, ...(importedBy && { importedBy }) };
-    const { sale, history, opening } = command;
+    const { history, opening } = command;
+    const { unapproved, ...fields } = command.sale;
+    // A sale must not wait for the update because of a warning.
+    const sale = unapproved && supports(engine.shop, 'approvals') ? command.sale : fields;
     const shift = findOwnShift(engine.shop, sale, opening);
     return { op: 'import', ...buildBaseFields(), sale: { ...sale, shift }, ...(history && { history }) };
   };

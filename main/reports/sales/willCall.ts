@@ -4,7 +4,7 @@ import { normalizeForSearch, prepareSearch, type Spellings, spellRow } from '../
 import { toHoldRow, type WillCallPage, type WillCallSale } from '../../../shared/domain/sales/willCall';
 import { formatId } from '../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../core/engine';
-import { findPickedUp, formatSaleId, type PoolReader, type Sale, type ShopReader } from '../../core/tickets';
+import { findPickedUp, findRest, formatSaleId, type PoolReader, type Sale, type ShopReader } from '../../core/tickets';
 
 export type WillCallDeps = Pick<EngineReader, 'shop' | 'siteTime' | 'ledger'>;
 
@@ -81,7 +81,7 @@ function toEntry(sale: Sale): EventNames['entries'][number] {
 }
 
 /** Returns null if the sale has no valid ticket for this pool, or is listed under another of the `searched` ones. */
-function describeSale(sale: Sale, pool: PoolReader, searched: readonly PoolReader[], { ledger }: WillCallDeps): WillCallSale | null {
+function describeSale(sale: Sale, pool: PoolReader, searched: readonly PoolReader[], { shop, ledger }: WillCallDeps): WillCallSale | null {
   const ticketPools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
   const validPools = new Set(ticketPools.filter((_, index) => !sale.returned[index]));
   const candidates = searched.filter((other) => validPools.has(other));
@@ -89,6 +89,8 @@ function describeSale(sale: Sale, pool: PoolReader, searched: readonly PoolReade
   const entries = ticketPools.map((_, index) => ledger.findEntry(sale, index));
   const own = entries.filter((_, index) => ticketPools[index] === pool && !sale.returned[index]);
   const pickedUp = findPickedUp(sale, (index) => entries[index]);
+  const waiting = findRest(shop, sale, (index) => entries[index])?.tickets.length;
+  const validCount = ticketPools.filter(({ isCancelled }, index) => !isCancelled && !sale.returned[index]).length;
   return {
     sale: formatSaleId(sale),
     name: sale.pickUp!,
@@ -99,5 +101,6 @@ function describeSale(sale: Sale, pool: PoolReader, searched: readonly PoolReade
     otherEvents: validPools.size - 1,
     ...(pool.isCancelled && { isCancelled: true }),
     ...(pickedUp && { pickedUp }),
+    ...(waiting !== undefined && { part: { pickedUp: validCount - waiting, waiting } }),
   };
 }

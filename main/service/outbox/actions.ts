@@ -60,7 +60,7 @@ export class Actions {
 
   /** Reports whether an action only shows in the state of the one that it concerns. */
   private isAnswer({ op, target }: Action): boolean {
-    return op === 'cancel' || this.cards.find(target) !== undefined;
+    return op === 'cancel' || op === 'paid' || this.cards.find(target) !== undefined;
   }
 
   private onFinish(action: Action): void {
@@ -68,6 +68,6 @@ export class Actions {
     // This refusal is no late result: the lockout holds, the log gets it later, and the top of the screen says what to do.
     const isShown = response?.ok === false && response.said?.code === 'stolen_only_here';
     if (this.cards.hasQuestion(action) || this.cards.find(target) !== undefined) this.cards.onFinish(action);
-    else if (command === null || op === 'cancel' || isShown) this.outbox.forget([action]);
+    else if (command === null || op === 'cancel' || op === 'paid' || isShown) this.outbox.forget([action]);
   }
 }

@@ -2,8 +2,10 @@ import { ACTION_STATES, type Amounts } from '../../../shared/api/actions';
 import type { MutatingRequest } from '../../../shared/api/requests';
 import type { Refusal } from '../../../shared/api/responses';
 import type { SaleRef } from '../../../shared/api/service';
-import type { Command } from '../../../shared/commands';
+import type { Command, CommandBase } from '../../../shared/commands';
+import type { BuyCommand } from '../../../shared/commands/sales/buy.format';
 import { usesCard } from '../../../shared/domain/money/takings';
+import { supports, type VersionedLog } from '../../../shared/domain/site/features';
 import type { SiteFormat } from '../../../shared/i18n/formatters';
 import { appError, type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { resolvePayment } from '../../core/tickets';
@@ -20,6 +22,9 @@ export interface CardSalesDeps {
   readonly getFormat: () => SiteFormat;
   /** See `Action.signIn`. */
   readonly getSignIn: () => number;
+  readonly getLog: () => VersionedLog;
+  /** Returns the fields of a new command of the clerk who is signed in. */
+  readonly buildBaseFields: () => CommandBase;
 }
 
 /** Keeps each card sale in the outbox, with its answers, until it is paid or undone. `assessCardSale` has the rules. */
@@ -36,9 +41,14 @@ export class CardSales {
     return sale?.isLeaving === false && this.assess(sale).answers.some((answer) => answer === request.op) ? 'answer' : otherwise;
   }
 
+  /** Lets the log know that a sale is made before its card is asked for. */
+  mark(command: Command, role: CardRole): Command {
+    return isAsked(command, role) && supports(this.deps.getLog(), 'approvals') ? { ...command, unapproved: true } : command;
+  }
+
   /** Notes a command before it is saved. Refuses cash that does not cover the sale, which the log would say only after it is taken. */
   enter(command: Command, role: CardRole): Refusal | null {
-    if (role === 'may-ask' && command.op === 'buy' && usesCard(command.payment)) this.questions.add(command);
+    if (isAsked(command, role)) this.questions.add(command);
     if (role !== 'answer' || command.op !== 'payment') return null;
     this.questions.add(command);
     const paid = resolvePayment('payment', command.payment, this.deps.findSale(command.sale)!.total, this.deps.getFormat());
@@ -106,6 +116,10 @@ export class CardSales {
       this.questions.add(waiting.command!);
       this.outbox.update(waiting, { isListed: true });
     }
+    // The write that ends the question saves this too.
+    const { command, response } = action;
+    if (state !== 'refunded' && command?.op === 'buy' && command.unapproved && response?.ok && response.op === 'buy' && response.pickUp)
+      this.outbox.post({ op: 'paid', ...this.deps.buildBaseFields(), sale: response.sale });
     await this.outbox.forgetDurably([action, ...others.filter((other) => other !== waiting)]);
     if (waiting?.response) this.onFinish(waiting);
     return card!.owed;
@@ -142,4 +156,8 @@ export class CardSales {
     if (target === undefined || target === id) return target === id;
     return response?.ok && response.op === 'buy' ? target === response.sale : this.deps.findSale(target)?.requestId === id;
   }
+}
+
+function isAsked(command: Command, role: CardRole): command is BuyCommand {
+  return role === 'may-ask' && command.op === 'buy' && usesCard(command.payment);
 }

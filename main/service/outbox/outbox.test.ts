@@ -47,6 +47,8 @@ function start(...retryResponses: Response[]) {
     findSale: (id) => (id === '8.1' ? sale : null),
     getFormat: () => VENUE_SETTINGS,
     getSignIn: () => 1,
+    getLog: () => ({ commandsVersion: 5 }),
+    buildBaseFields: () => ({ ...BASE, requestId: 'p' }),
   });
   const actions = new Actions(outbox, cards);
   outbox.restore();
@@ -250,6 +252,19 @@ it('retries a saved command whose attempts throw, because it may have been sent'
   const { run, resubmit } = start(SUCCESS);
   resubmit.mockRejectedValueOnce(new Error('bug'));
   expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(SUCCESS);
+});
+
+it.each([
+  ['Kim', [{ op: 'paid', sale: '8.1' }]],
+  [undefined, []],
+])('approving a card sale that is kept for %s saves %j without a network, and sends it after a restart', async (pickUp, saved) => {
+  const { actions, cards, run } = start(...Array(9).fill(refusal('no_majority')));
+  await run(cards.mark({ ...BUY, payment: { kind: 'card' } }, 'may-ask'), () => ({ ok: true, op: 'buy', sale: '8.1', pickUp }) as Response);
+  expect(await actions.acknowledge('b', allVisible)).toEqual({ cash: 0, card: 900 });
+  expect([readSaved(), actions.view(allVisible).actions]).toMatchObject([saved, []]);
+  const restarted = start(SUCCESS);
+  await expect.poll(readSaved).toEqual([]);
+  expect([restarted.resubmit.mock.calls.map(([command]) => command), restarted.outbox.list()]).toMatchObject([saved, []]);
 });
 
 describe('a card sale', () => {

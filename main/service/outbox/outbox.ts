@@ -91,10 +91,12 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
 
   /** Resumes the actions saved by an earlier process. Call it once, before `run`. */
   restore(): void {
-    for (const command of this.read()) {
-      const action = this.add(command.requestId, command, { clerk: command.clerk }, null);
-      Object.assign(action, { command, mustPersist: true, isSaved: true, isListed: true });
-    }
+    for (const command of this.read()) Object.assign(this.post(command), { isSaved: true, isListed: true });
+  }
+
+  /** Sends a command until the log has it, without checking it or waiting for the disk. The next write saves it. */
+  post(command: Command): Action {
+    return Object.assign(this.add(command.requestId, command, { clerk: command.clerk }, null), { command, mustPersist: true });
   }
 
   /** Ends the warning about lost actions, also for later starts. It never rejects. */
@@ -152,7 +154,7 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
     this.forget(actions);
   }
 
-  /** Registers an action and starts it. `prepare` is null for an action restored from disk. */
+  /** Registers an action and starts it. `prepare` is null for one that is posted. */
   private add(
     id: RequestId,
     request: MutatingRequest | Command,
@@ -190,7 +192,7 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
     return errorCode === null ? send(onProgress) : final(explain(refuse('faulty', messageFields('action_unsaved', errorCode))));
   }
 
-  /** Retries until an attempt is final or the action is forgotten. `first` is null for an action restored from disk. */
+  /** Retries until an attempt is final or the action is forgotten. `first` is null for one that is posted. */
   private async retryUntilFinal(action: Action, first: Attempt | null, onProgress: ProgressListener): Promise<Response> {
     if (first !== null && !action.mustPersist) return first.response;
     const command = action.command!;

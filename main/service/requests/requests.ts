@@ -94,8 +94,9 @@ export class Requests {
     };
     const wasDecided = request.id !== undefined && deps.engine.lookUp(request.id).state === 'decided';
     const isFromTerminal = caller !== undefined || (actor.kind === 'clerk' && actor.isConsole === true);
-    const command = await (isFromTerminal && request.id !== undefined ? this.buildTyped(request.id, wasDecided, build) : build());
-    if ('ok' in command) return measure(command);
+    const built = await (isFromTerminal && request.id !== undefined ? this.buildTyped(request.id, wasDecided, build) : build());
+    if ('ok' in built) return measure(built);
+    const command = deps.cards.mark(built, role);
     const explain = (response: Response) => (response.ok ? response : handler.explain(response, command, deps));
     const tooLittle = deps.cards.enter(command, role);
     // The customer is at the counter, so the answer is saved even if this kiosk can't send it now.

@@ -12,6 +12,7 @@ import { addGateDoubts, handleClock } from './gate/doubts';
 import { buildList, previewImport, sendList } from './gate/lists';
 import { handleImport } from './handIn/import';
 import { copyFields, type Handler } from './handler';
+import { bank, deposits } from './money/bank';
 import { handleDeposit } from './money/deposit';
 import { payment } from './money/payment';
 import { handleShifts, recount, shift } from './money/shifts';
@@ -41,6 +42,7 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   'pick-up': pickUp,
   print,
   confirm: { build: copyFields },
+  paid: { build: copyFields },
   reprint,
   replace,
   hold: { build: buildHold },
@@ -62,6 +64,8 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   shift,
   shifts: { answer: handleShifts, isLong: true },
   recount,
+  bank,
+  deposits,
   deposit: { answer: (request, deps) => handleDeposit(request, deps.reports, deps.engine, getVenueSettings(deps).timeZone), isLong: true },
 
   // This is long too, but takes its turn by itself, after a majority has confirmed it.

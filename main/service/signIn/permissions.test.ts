@@ -78,7 +78,11 @@ const CASES: Readonly<Record<string, Case>> = {
   'search will-call, or hand a sale over': of('will-call elm', `pick-up ${CASH_SALE}`),
   'list the refunds that are due': of('refunds'),
   'reprint or replace tickets': of(`reprint ${CASH_SALE}`, `replace ${CASH_SALE}`),
-  'claim or confirm a print, as the queue does': of({ op: 'print', ...FIRST_TICKET }, { op: 'confirm', ...FIRST_TICKET }),
+  'claim or confirm a print, as the queue does': of(
+    { op: 'print', ...FIRST_TICKET },
+    { op: 'confirm', ...FIRST_TICKET },
+    { op: 'paid', sale: CASH_SALE },
+  ),
 
   'open a shift': { ...of('shift open 100'), shiftOf: null },
   'pay out': of(PAY_OUT, `${PAY_OUT} --shift 1`),
@@ -103,7 +107,8 @@ const CASES: Readonly<Record<string, Case>> = {
   'pay in or close, after two tries at too much': { ...of('shift in 1 --reason coins', 'shift close 0'), after: TWO_TRIES },
   'pay out elsewhere, after two tries at too much': { ...of(`${PAY_OUT} --shift 2`), after: TWO_TRIES },
   recount: of('recount 100 --shift 1 --reason mistyped'),
-  'report shifts or attendance': of('shifts', 'attendance', 'deposit'),
+  bank: of('bank 100'),
+  'report shifts or attendance': of('shifts', 'attendance', 'deposit', 'deposits'),
 
   'check in, check out or undo by a scan': of(
     { op: 'admit', code: '1234567', action: 'in' },

@@ -7,14 +7,20 @@ const PRINT = 'main/core/tickets/sales/commands/print.ts';
 export const PICK_UP_VARIANTS: readonly RedVariant[] = [
   {
     name: 'hands a pick-up over twice',
-    patches: [patch(PRINT, 'pickedUp === null || isContinued', 'true')],
+    patches: [patch(PRINT, 'pickedUp === null || isContinued || isRest', 'true')],
     scenario: (scenarios) => scenarios.handOverTwice(),
     caughtBy: /print should be refused as printed/,
   },
   {
     name: "shares a pick-up's originals between two kiosks",
-    patches: [patch(PRINT, 'sale.handOver?.first?.kiosk === command.kiosk && ', '')],
+    patches: [patch(PRINT, 'sale.handOver?.keeper === command.kiosk && ', '')],
     scenario: (scenarios) => scenarios.handOverTwice(),
+    caughtBy: /print should be refused as printed/,
+  },
+  {
+    name: 'shares the rest of a pick-up between two kiosks',
+    patches: [patch(PRINT, 'command.after === taken.filter(Boolean).length', 'command.after !== undefined')],
+    scenario: (scenarios) => scenarios.handOverRestTwice(),
     caughtBy: /print should be refused as printed/,
   },
   {

@@ -38,7 +38,7 @@ export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';
 export { addMalformedKiosk } from '../scenarios/misuse';
 export { printAroundPowerCut, printAroundRefund, scanTwiceAtOnce } from '../scenarios/offline';
-export { handOverTwice, handOverWhileCutOff } from '../scenarios/pickUp';
+export { handOverRestTwice, handOverTwice, handOverWhileCutOff } from '../scenarios/pickUp';
 export { addLeftBehindKiosk, meetOtherLog, sellThroughCheckpoints, startOldMinority } from '../scenarios/recovery';
 export { removeBeforeSnapshot, removeWithHalfTheHistory } from '../scenarios/roster';
 export { withholdForgedNumbers, withholdLentNumbers } from '../scenarios/withheld';

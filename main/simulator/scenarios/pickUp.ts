@@ -1,15 +1,15 @@
 import { expect } from 'vitest';
 import { awaitResult, openSite } from './harness';
 
-/** Opens a site of three kiosks, and sells tickets 1 and 2 for pick-up at kiosk 3. */
-function keepForPickUp(seed: number) {
+/** Opens a site of three kiosks, and sells the first `n` tickets for pick-up at kiosk 3. */
+function keepForPickUp(seed: number, n = 2) {
   const site = openSite(seed);
-  const items = [{ event: 'demo', category: 'adult', n: 2 }];
+  const items = [{ event: 'demo', category: 'adult', n }];
   const sold = awaitResult(site, site.submit(3, { op: 'buy', items, pickUp: 'Elm School' }));
   if (!sold.ok || sold.op !== 'buy') throw new Error(JSON.stringify(sold));
   site.run(1_000);
-  const claim = (kiosk: number, number: number) =>
-    site.submit(kiosk, { op: 'print', sale: sold.sale, tickets: [{ event: 'demo', number }], handOver: true });
+  const claim = (kiosk: number, number: number, after?: number) =>
+    site.submit(kiosk, { op: 'print', sale: sold.sale, tickets: [{ event: 'demo', number }], handOver: true, ...(after && { after }) });
   return { site, claim };
 }
 
@@ -24,6 +24,20 @@ export function handOverTwice(seed = 1): void {
   );
   const original = { kiosk: pages[0]?.kiosk, copy: 0 };
   expect(pages, 'the pages of the pick-up').toEqual([original, original]);
+}
+
+/** Kiosk 3 has handed over one ticket of three. Kiosks 1 and 2 have both seen that, and take the rest at the same moment. */
+export function handOverRestTwice(seed = 1): void {
+  const { site, claim } = keepForPickUp(seed, 3);
+  awaitResult(site, claim(3, 1));
+  const pages = [2, 3].flatMap((number) =>
+    [claim(1, number, 1), claim(2, 5 - number, 1)].flatMap((request) => {
+      const result = awaitResult(site, request);
+      return result.ok && result.op === 'print' ? { kiosk: request.command.kiosk, copy: result.copies[0] } : [];
+    }),
+  );
+  const original = { kiosk: pages[0]?.kiosk, copy: 0 };
+  expect(pages, 'the pages of the rest').toEqual([original, original]);
 }
 
 /** The kiosk that has sold it is cut off, and is asked for the tickets while another kiosk hands them over. */

@@ -122,6 +122,11 @@ function describeRequest(
       if (action.kind === 'drop') return [messages.safeDrop.title, money(action.cents)];
       return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
     }
+    case 'bank': {
+      const [{ action }, { log, make }] = [request, messages.deposits];
+      if (action.kind === 'make') return [make, money(action.total)];
+      return [action.kind === 'earlier' ? log.earlier : log.takeBack(action.deposit, action.reason)];
+    }
     case 'recount':
       return [`${messages.shift.recount.title}, ${messages.shift.numbered(request.shift)}: ${request.reason}`, money(request.counted)];
     case 'buy': {

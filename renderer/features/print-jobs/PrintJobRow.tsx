@@ -72,6 +72,7 @@ export function toPrinterError(printer: PrinterView): DisplayError {
 export function describeJobs(jobs: readonly PrintJob[]): string {
   const tickets = jobs.flatMap((job) => job.tickets);
   const report = jobs[0]?.report;
+  if (report?.deposit !== undefined) return messages.deposit.slip;
   if (report?.drop !== undefined) return messages.safeDrop.title;
   if (report !== undefined) return formatReportTitle(report.shift, report.z, messages);
   if (tickets.length === 0) return messages.print.receipt;

@@ -4,14 +4,11 @@ import type { SaleView } from '../../../shared/api/service';
 import { messages } from '../../messages';
 import { KioskIdContext } from '../../ui/errors';
 import { formatMoney } from '../../ui/format';
-import { wasCardSale } from './refundDue';
 
-/** Warns of another kiosk's card sale of which nothing is printed. Only that kiosk knows whether the card was approved. */
+/** Warns of another kiosk's card sale that may not be paid. */
 export function TerminalWarning({ sale, className }: { readonly sale: SaleView; readonly className: string }) {
   const isOwn = sale.kiosk === useContext(KioskIdContext);
-  const isUnprinted =
-    sale.status === 'live' && sale.items.every(({ printed, states }) => !printed.some(Boolean) && !states.includes('used'));
-  return !isOwn && isUnprinted && wasCardSale(sale) && <p className={className}>{messages.payment.checkTerminal(sale.kiosk)}</p>;
+  return !isOwn && sale.mayBeUnpaid && <p className={className}>{messages.payment.checkTerminal(sale.kiosk)}</p>;
 }
 
 /** Says how the Z report will differ from the terminal and the drawer, because an unpaid sale was refunded elsewhere. */

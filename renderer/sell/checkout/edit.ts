@@ -1,8 +1,7 @@
 import { MAX_LINE_QUANTITY } from '../../../shared/constants';
-import { type Cart, findCategory, getLineQuantity, listShortages, toPrice, withCurrentPrices, withLine } from '../cart';
+import { findCategory, getLineQuantity, listShortages, toPrice, withCurrentPrices, withLine } from '../cart';
 import { IDLE, toPendingSale } from '../saleState';
 import { selectForNextCustomer } from '../selection';
-import { EXACT_CASH } from '../tender';
 import type { Edit, PriceRef } from './events';
 import { type Checkout, type Draft, EMPTY_DRAFT, findHold, findSelected, isEmpty, listEvents, showsCart, toDraft } from './state';
 
@@ -159,18 +158,16 @@ function findAdjacent(list: readonly { readonly id: string }[], current: string 
   return step === undefined ? undefined : list[list.findIndex(({ id }) => id === current) + step]?.id;
 }
 
-/** Adds a hold's tickets at its event's first price. A sale can draw on only one hold, so a cart from another one is set aside. */
+/** Begins a cart with a hold's tickets, at its event's first price. A cart that has begun is another customer's, and is set aside. */
 function takeHold(state: Checkout, event: string, id: string): Checkout {
   const { draft } = state;
   const [hold, offer] = [findHold(state, id, []), state.events.find((other) => other.id === event)?.categories[0]];
   if (hold === null || offer === undefined || (draft.hold === id && draft.cart.length > 0)) return state;
-  const cart: Cart = draft.hold === null ? draft.cart : [];
-  const waiting = draft.hold !== null && draft.cart.length > 0 ? [...state.waiting, draft] : state.waiting;
+  const waiting = draft.cart.length > 0 ? [...state.waiting, draft] : state.waiting;
   // The customer of a waiting order has come back. A second cart for the same hold would leave that order behind.
-  const earlier = cart.length === 0 ? waiting.find((order) => order.hold === id) : undefined;
+  const earlier = waiting.find((order) => order.hold === id);
   const next = { ...state, waiting: waiting.filter((order) => order !== earlier), beforeKeys: null };
   if (earlier !== undefined) return resumeDraft(next, earlier);
   const price = { event, category: offer.id };
-  const n = getLineQuantity(cart, event, offer.id) + hold.n;
-  return setLine(withDraft(select(next, price), { ...(draft.hold === null && draft), cart, hold: id, tender: EXACT_CASH }), price, n);
+  return setLine(withDraft(select(next, price), { ...EMPTY_DRAFT, hold: id }), price, hold.n);
 }

@@ -152,6 +152,15 @@ describe('a hold', () => {
     expect(findDisabledReason(counter.state)).toBe('hold_ended');
   });
 
+  it('makes another customer’s cart a waiting order, with its payment and its pick-up', () => {
+    const counter = new Counter();
+    counter.dispatch({ type: 'add_one', price: { event: 'match', category: 'child' } });
+    counter.dispatch({ type: 'set_pick_up', name: 'Kim' });
+    const first = counter.state.draft;
+    counter.dispatch({ type: 'take_hold', event: 'match', hold: HOLD.id });
+    expect([counter.lines, counter.state.draft.pickUp, counter.state.waiting]).toEqual([[`${HOLD.n} match/adult`], undefined, [first]]);
+  });
+
   it('makes the cart of another hold a waiting order, and goes on with that order when its hold is tapped again', () => {
     const counter = new Counter({ events: [{ ...MATCH, holds: [HOLD, { ...HOLD, id: '5.1', n: 1 }] }] });
     const take = (hold: string) => counter.dispatch({ type: 'take_hold', event: 'match', hold });

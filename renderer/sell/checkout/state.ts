@@ -65,7 +65,7 @@ export interface Checkout extends ClerkState {
   /** False until the main process has said what it has kept from before a reload. */
   readonly isRestored: boolean;
   readonly draft: Draft;
-  /** The drafts that have made way for a refused order. Each is offered, to every clerk, until somebody fetches it. */
+  /** The drafts that have made way for a refused order or a hold. Each is offered, to every clerk, until somebody fetches it. */
   readonly waiting: readonly Draft[];
   /** The id of the clerk who is selling, or null if nobody is signed in who may. */
   readonly clerk: string | null;

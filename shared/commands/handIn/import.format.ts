@@ -87,6 +87,8 @@ export const importLedger = {
       history?.admissions.some(({ byCount }) => byCount) ? FEATURES.countedEntries : 1,
       getPaymentVersion(sale.payment),
       (sale.pickUp ?? history?.handOver) === undefined ? 1 : FEATURES.pickUps,
+      history?.handOver?.ticketIndexes === undefined ? 1 : FEATURES.partialPickUps,
+      sale.unapproved ? FEATURES.approvals : 1,
     ),
   response: declareResponse<ImportResponse>(),
   logView: defineLogView({

@@ -69,6 +69,8 @@ const commandSchema = z
     ...namesakeFields,
     /** Whose guest `guest` is, as a pass list says. */
     host: customerNameSchema.optional(),
+    /** Set if the kiosk asks for the card once the sale is made. */
+    unapproved: z.literal(true).optional(),
     /** The secret that is embedded in the sale's ticket codes. If it is absent, none of the sale's codes is valid. */
     secret: saleSecretSchema.optional(),
     /** The shift whose drawer gets the money. */
@@ -118,12 +120,13 @@ export const buy = {
   op: 'buy',
   permission: ({ guest, payment }: BuyRequest) => (guest === undefined && payment?.kind !== 'invoice' ? 'sell' : 'clerks'),
   refusalPhrase: 'sold',
-  getMinVersion: ({ namesakes, pickUp, host, payment }: BuyCommand) =>
+  getMinVersion: ({ namesakes, pickUp, host, payment, unapproved }: BuyCommand) =>
     Math.max(
       namesakes === undefined ? 1 : FEATURES.namesakes,
       getLinesVersion(namesakes),
       (pickUp ?? host) === undefined ? 1 : FEATURES.pickUps,
       getPaymentVersion(payment),
+      unapproved ? FEATURES.approvals : 1,
     ),
   requestSchema,
   commandSchema,

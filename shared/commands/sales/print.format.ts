@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { MAX_TICKETS_PER_BUY } from '../../constants';
 import { saleIdSchema } from '../../domain/ids';
 import { FEATURES } from '../../domain/site/features';
 import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
@@ -26,6 +27,8 @@ const fields = {
   sale: saleIdSchema,
   /** Set if the tickets are handed over at will-call. The claim is then refused if they have been picked up, and grants no copy. */
   handOver: z.literal(true).optional(),
+  /** With `handOver`, takes the rest of a sale, provided that exactly this many of its tickets are picked up. */
+  after: z.int().min(1).max(MAX_TICKETS_PER_BUY).optional(),
 };
 const requestSchema = z.strictObject({ ...fields, ...printTargetFields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
 const commandSchema = z
@@ -63,7 +66,7 @@ export const print = {
   // Clerks may not issue this directly: by making and releasing print claims, they could print a second original.
   permission: 'operator',
   refusalPhrase: 'printed',
-  getMinVersion: ({ handOver }: PrintCommand) => (handOver ? FEATURES.pickUps : 1),
+  getMinVersion: ({ handOver, after }: PrintCommand) => (after !== undefined ? FEATURES.partialPickUps : handOver ? FEATURES.pickUps : 1),
   requestSchema,
   commandSchema,
   response: declareResponse<PrintResponse>(),

@@ -38,7 +38,13 @@ export const willCall = {
   response: declareResponse<WillCallResponse>(),
 } as const satisfies CommandDefinition;
 
-const pickUpSchema = z.strictObject({ op: z.literal('pick-up'), sale: saleIdSchema, ...requestFields });
+const pickUpSchema = z.strictObject({
+  op: z.literal('pick-up'),
+  sale: saleIdSchema,
+  /** Without this, a sale that was picked up in part is refused. */
+  rest: z.literal(true).optional(),
+  ...requestFields,
+});
 
 export type PickUpRequest = z.infer<typeof pickUpSchema>;
 export interface PickUpResponse {

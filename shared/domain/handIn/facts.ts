@@ -13,6 +13,8 @@ import { getLinesVersion } from '../events/packagePrices';
 import { packageSchema } from '../events/packageSpec';
 import { cardRuleSchema, LIST_DIGEST_LENGTH, listIdSchema, listNameSchema } from '../gate/lists';
 import { newClerkSchema, requestIdSchema, saleIdSchema, saleSecretSchema } from '../ids';
+import { CHECKS_PER_DEPOSIT_MAX, SHIFTS_PER_DEPOSIT_MAX } from '../money/deposit';
+import { depositAmountsSchema, depositRecordSchema } from '../money/depositRecord';
 import { PAYMENT_KINDS } from '../money/money';
 import { centsSchema, MAX_AMOUNT_CENTS, paymentSchema, tickedChecksSchema } from '../money/payment';
 import { ticketNumberSchema } from '../reserves/reserves';
@@ -111,6 +113,18 @@ export const factSchema = z.discriminatedUnion('kind', [
   fact('float', shift, z.strictObject({ ...approvedStamp, float: centsSchema })),
   fact('closing', shift, z.strictObject({ ...stamp, counted: centsSchema, checks: tickedChecksSchema.optional() })),
   fact('recount', shift, z.strictObject({ ...approvedStamp, counted: centsSchema, reason, checks: tickedChecksSchema.optional() })),
+  /** One for earlier shifts names none, because there may be thousands. Its `until` says which they are. */
+  fact(
+    'deposit',
+    { requestId: requestIdSchema, madeAt: timeSchema },
+    depositRecordSchema.pick({ bag: true, until: true, added: true }).extend({
+      clerk: newClerkSchema,
+      approver: clerkIdSchema.nullable(),
+      shifts: z.array(depositAmountsSchema.extend(shift)).max(SHIFTS_PER_DEPOSIT_MAX),
+      checks: z.array(saleIdSchema).max(CHECKS_PER_DEPOSIT_MAX),
+      takenBack: z.strictObject({ ...approvedStamp, reason }).optional(),
+    }),
+  ),
   /** The last edit of a payment. `cents` is what it has added to the drawer. */
   fact(
     'payment',
@@ -137,6 +151,7 @@ export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 export function getFactVersion(fact: Fact | Movement): number {
   if (fact.kind === 'movement') return fact.value.direction === 'drop' ? FEATURES.safeDrops : 1;
   if (fact.kind === 'ticketLine') return FEATURES.ticketLine;
+  if (fact.kind === 'deposit') return FEATURES.deposits;
   if (fact.kind === 'code' && fact.alias !== undefined) return FEATURES.codeAliases;
   if ((fact.kind === 'visit' || fact.kind === 'guest') && fact.value?.byCount) return FEATURES.countedEntries;
   return Math.max(FEATURES.merges, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);

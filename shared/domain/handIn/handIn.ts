@@ -41,7 +41,10 @@ export const saleHistorySchema = z.strictObject({
       }),
     )
     .max(MAX_TICKETS_PER_BUY),
-  /** Where and when a sale that was kept for pick-up was first claimed for printing. */
-  handOver: z.strictObject(stampFields).omit({ clerk: true }).optional(),
+  /** Where and when a sale that was kept for pick-up was first claimed for printing. It names its tickets unless it had all. */
+  handOver: z
+    .strictObject({ ...stampFields, ticketIndexes: z.array(ticketIndexSchema).max(MAX_TICKETS_PER_BUY).optional() })
+    .omit({ clerk: true })
+    .optional(),
 });
 export type SaleHistory = z.infer<typeof saleHistorySchema>;

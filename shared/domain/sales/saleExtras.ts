@@ -20,6 +20,8 @@ export const saleExtrasSchema = z.strictObject({
   packages: z.array(soldPackageSchema).min(1).max(MAX_TICKETS_PER_BUY).readonly().optional(),
   /** The name under which the sale is kept for pick-up. It stays set once the sale is picked up. */
   pickUp: customerNameSchema.optional(),
+  /** Set if the sale was made before its card was asked for. `paid` clears it, and only a sale that is kept for pick-up gets that. */
+  unapproved: z.literal(true).optional(),
 });
 export type SaleExtras = Readonly<z.infer<typeof saleExtrasSchema>>;
 

@@ -12,14 +12,34 @@ export interface PickedUp {
   readonly at: number;
 }
 
-/** Reports whether a sale is kept for pick-up, and has not been picked up. */
+/** What is left of a sale that was picked up in part. A ticket is picked up once it is claimed for printing, or checked in. */
+export interface PickUpRest {
+  /** The valid tickets that still wait. */
+  readonly tickets: readonly { readonly event: string; readonly number: number }[];
+  /** How many tickets are picked up. A kiosk names this number to take the rest, so that it can't get in another kiosk's way. */
+  readonly after: number;
+}
+
+/** Reports whether a sale is kept for pick-up, and none of its tickets has been picked up. */
 export function awaitsPickUp(sale: { readonly pickUp?: string | undefined; readonly pickedUp?: PickedUp } | null | undefined): boolean {
   return sale?.pickUp !== undefined && sale.pickedUp === undefined;
 }
 
-/** Reports whether a sale was picked up in another way than from this kiosk's printer. */
-export function isPickedUpElsewhere({ pickedUp }: { readonly pickedUp?: PickedUp }, kiosk: KioskId): boolean {
-  return pickedUp !== undefined && (pickedUp.by !== 'print' || pickedUp.kiosk !== kiosk);
+/** Reports whether all tickets of a sale wait for pick-up, or a rest of them. */
+export function hasTicketsWaiting(sale: (Parameters<typeof awaitsPickUp>[0] & { readonly rest?: PickUpRest }) | null | undefined): boolean {
+  return awaitsPickUp(sale) || sale?.rest !== undefined;
+}
+
+/**
+ * Reports whether another kiosk's printer or a gate has got in first.
+ * @param after `PickUpRest.after` as the clerk has seen it, if they hand over a rest
+ */
+export function isPickedUpElsewhere(
+  { pickedUp, handedOverBy, rest }: { readonly pickedUp?: PickedUp; readonly handedOverBy?: KioskId; readonly rest?: PickUpRest },
+  kiosk: KioskId,
+  after?: number,
+): boolean {
+  return pickedUp !== undefined && handedOverBy !== kiosk && (rest === undefined || rest.after !== after);
 }
 
 /** Returns what a search finds a hold by. @param event the name of its event, if that counts */
@@ -44,8 +64,10 @@ export interface WillCallSale {
   readonly otherEvents: number;
   /** Set if `event` is cancelled. */
   readonly isCancelled?: true;
-  /** Omitted while the sale waits. */
+  /** Omitted while the whole sale waits. */
   readonly pickedUp?: PickedUp;
+  /** Set if it was picked up in part: how many of its valid tickets, for all its events, are picked up, and how many wait. */
+  readonly part?: { readonly pickedUp: number; readonly waiting: number };
 }
 
 export interface WillCallPage {

@@ -39,6 +39,12 @@ export const FEATURES = {
   codeAliases: 5,
   /** A new list can replace one whose key is lost. */
   replacedLists: 5,
+  /** A card sale says that its card is still to be asked for, and `paid` says that a pick-up's has been taken. */
+  approvals: 5,
+  /** A kiosk can hand over the rest of a sale that was picked up in part. */
+  partialPickUps: 5,
+  /** `bank` records a deposit. */
+  deposits: 5,
   /** A `merge` has the details that the log needs to word it. */
   mergeDetails: 5,
   /** A site can print a line of its own on its tickets. */

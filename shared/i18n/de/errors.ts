@@ -9,6 +9,7 @@ import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 import { backupErrors } from './backupErrors';
 import { checkErrors, nameKind } from './checkErrors';
+import { depositErrors } from './depositErrors';
 import { deviceErrors } from './deviceErrors';
 import { fileErrors } from './fileErrors';
 import { gateErrors } from './gateErrors';
@@ -153,6 +154,7 @@ export const errors: Catalogue['errors'] = {
   ...limitErrors,
   ...saleErrors,
   ...checkErrors,
+  ...depositErrors,
   ...withheldErrors,
 
   lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',

@@ -175,6 +175,7 @@ export const commands: Catalogue['commands'] = {
   mergeComplete: 'Ende einer Übergabe',
   knownSale: 'schon eingetragen',
   cancelSale: (sale) => `Verkauf ${formatId(sale)} stornieren`,
+  paid: (sale) => `Verkauf ${formatId(sale)} ist bezahlt`,
   pickedUp: (sale) => `Verkauf ${formatId(sale)} abgeholt`,
   printedThere: (sale) => `Tickets von Verkauf ${formatId(sale)} gedruckt`,
   holdEnded: (hold, event) => `Reservierung ${formatId(hold)} für ${event} freigegeben oder verkauft`,

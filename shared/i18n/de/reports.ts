@@ -261,6 +261,13 @@ export const reports: Catalogue['reports'] = {
     notByEvent: 'Für eine einzelne Veranstaltung gibt es keine Abrechnung',
     notByEventHint: 'In einer Kasse liegt das Geld aller Veranstaltungen. Abrechnung und Kassen stehen unter „Alle Veranstaltungen“.',
   },
+  shortages: {
+    title: 'Fehlbeträge',
+    none: (n) => `Keine. ${n === 1 ? 'Die Kasse dieses Zeitraums stimmte' : `Alle ${n} Kassen dieses Zeitraums stimmten`}.`,
+    noShifts: 'In diesem Zeitraum wurde keine Schicht abgeschlossen.',
+  },
+  audit: 'Für die Kassenprüfung',
+  auditSummary: 'Alle Schichten, Abschöpfungen, Entnahmen, Kartensummen, Schecks, Erstattungen und Korrekturen',
   perHour: 'Nach Stunde',
   perKiosk: 'Nach Kiosk',
   perClerk: 'Nach Mitarbeiter',
@@ -274,6 +281,7 @@ export const reports: Catalogue['reports'] = {
 
 export const attendance: Catalogue['attendance'] = {
   open: 'Wer ist gekommen?',
+  awaited: 'Noch nicht da',
   perKind: 'Nach Preis oder Liste',
   perGate: 'Nach Eingang',
   perQuarter: 'Nach Viertelstunde',

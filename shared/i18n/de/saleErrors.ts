@@ -1,6 +1,7 @@
 // The part of `errors.ts` about payments, refunds, holds and shifts.
 
 import type { Catalogue } from '../catalogue';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 
 export const saleErrors = {
@@ -14,6 +15,8 @@ export const saleErrors = {
     'dieser Kiosk ist getrennt, und das Abholen braucht das Netzwerk; den Gast zu einem verbundenen Kiosk schicken oder am Einlass per Name einlassen',
   not_for_pick_up: (sale) => `Verkauf ${sale} wurde nicht hinterlegt; den Verkauf des Gastes unter „Abholung“ nach dem Namen suchen`,
   picked_up: (sale, kiosk) => `Verkauf ${sale} wurde schon an Kiosk ${kiosk} abgeholt; braucht der Gast eine Kopie, bitte nachdrucken`,
+  picked_up_in_part: (sale, waiting) =>
+    `Verkauf ${sale} wurde bis auf ${pluralize(waiting, 'Ticket', 'Tickets')} schon abgeholt; mit --rest aushändigen, was noch hinterlegt ist`,
   not_picked_up: (sale) => `Verkauf ${sale} ist noch hinterlegt und hat keine Tickets, die sich ersetzen ließen; bitte aushändigen`,
   hold_past: () => 'dieser Zeitpunkt liegt in der Vergangenheit; einen späteren wählen',
   hold_after_sales: (name) => `der Verkauf für ${name} endet schon vorher; einen früheren Zeitpunkt wählen`,

@@ -8,6 +8,7 @@ import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 import { backupErrors } from './backupErrors';
 import { checkErrors } from './checkErrors';
+import { depositErrors } from './depositErrors';
 import { deviceErrors } from './deviceErrors';
 import { fileErrors } from './fileErrors';
 import { gateErrors } from './gateErrors';
@@ -177,6 +178,7 @@ export const errors = {
   ...limitErrors,
   ...saleErrors,
   ...checkErrors,
+  ...depositErrors,
   ...withheldErrors,
 
   // Messages about reserves and offline sales.

@@ -175,6 +175,7 @@ export const commands = {
   mergeComplete: 'End of a hand-in',
   knownSale: 'already in the log',
   cancelSale: (sale: string) => `Cancel sale ${formatId(sale)}`,
+  paid: (sale: string) => `Sale ${formatId(sale)} is paid`,
   pickedUp: (sale: string) => `Sale ${formatId(sale)} picked up`,
   printedThere: (sale: string) => `Tickets of sale ${formatId(sale)} printed`,
   holdEnded: (hold: string, event: string) => `Hold ${formatId(hold)} for ${event} released or sold`,

@@ -258,6 +258,13 @@ export const reports = {
     notByEvent: 'A report for one event has no statement',
     notByEventHint: 'A drawer has the cash of all events. Choose “All events” to see the statement and the drawers.',
   },
+  shortages: {
+    title: 'Who is short',
+    none: (n: number) => `Nobody. ${n === 1 ? 'The drawer' : `All ${n} drawers`} closed in this period balanced.`,
+    noShifts: 'No shift was closed in this period.',
+  },
+  audit: 'For the auditor',
+  auditSummary: 'Each shift, safe drop, pay-out, card total, check, refund and correction',
   perHour: 'By hour',
   perKiosk: 'By kiosk',
   perClerk: 'By clerk',
@@ -272,6 +279,7 @@ export const reports = {
 /** Who came, in Reports and at the gate. */
 export const attendance = {
   open: 'Who came?',
+  awaited: 'Not in yet',
   perKind: 'By price or list',
   perGate: 'By gate',
   perQuarter: 'By quarter hour',

@@ -1,5 +1,6 @@
 // The part of `errors.ts` about payments, refunds, holds and shifts.
 
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 
 export const saleErrors = {
@@ -14,6 +15,8 @@ export const saleErrors = {
   not_for_pick_up: (sale: string) => `sale ${formatId(sale)} was not kept for pick-up; find the guest's sale by its name at will-call`,
   picked_up: (sale: string, kiosk: number) =>
     `sale ${formatId(sale)} was already picked up at kiosk ${kiosk}; if the guest needs a copy, reprint it`,
+  picked_up_in_part: (sale: string, waiting: number) =>
+    `sale ${formatId(sale)} was already picked up, except for ${pluralize(waiting, 'ticket')}; add --rest to hand over what still waits`,
   not_picked_up: (sale: string) => `sale ${formatId(sale)} still waits for pick-up, so it has no tickets to replace; hand it over`,
   hold_past: () => 'this time has passed; choose a later time for the hold',
   hold_after_sales: (name: string) => `sales for ${name} end before that; hold the tickets until an earlier time`,

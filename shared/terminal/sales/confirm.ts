@@ -1,8 +1,8 @@
-import type { ResponseTo } from '../../commands/definition';
 import type { ConfirmResult } from '../../commands/sales/confirm.format';
 import { formatId } from '../../i18n/ticketText';
 import type { CommandWords } from '../definition';
 
+/** Also for `paid`. Nobody types these. */
 export const confirmWords = {
-  formatResponse: ({ sale }: ResponseTo<ConfirmResult>) => `sale ${formatId(sale)}: noted`,
+  formatResponse: ({ sale }: Pick<ConfirmResult, 'sale'>) => `sale ${formatId(sale)}: noted`,
 } as const satisfies CommandWords;

@@ -36,23 +36,27 @@ export const willCallWords = {
 } as const satisfies CommandWords;
 
 function formatSale(found: WillCallSale, site: TimeFormat, nameEvent: NameEvent): string {
-  const { name, host, sale, tickets, event, otherEvents, pickedUp, isCancelled } = found;
+  const { name, host, sale, tickets, event, otherEvents, pickedUp, part, isCancelled } = found;
   const others = otherEvents === 0 ? '' : ` and ${pluralize(otherEvents, 'more event')}`;
+  const count = part === undefined ? '' : `${part.pickedUp} of ${part.pickedUp + part.waiting} `;
   const state =
     pickedUp === undefined
       ? isCancelled
         ? 'the event is cancelled; void refunds it'
         : 'waits'
       : `${pickedUp.by === 'print' ? 'picked up' : 'checked in'} at kiosk ${pickedUp.kiosk}, ${formatClockTime(pickedUp.at, site)}`;
-  return `${name}${host === undefined ? '' : `, guest of ${host}`}: sale ${formatId(sale)}, ${pluralize(tickets, 'ticket')} for ${nameEvent(event)}${others}; ${state}`;
+  return `${name}${host === undefined ? '' : `, guest of ${host}`}: sale ${formatId(sale)}, ${pluralize(tickets, 'ticket')} for ${nameEvent(event)}${others}; ${count}${state}`;
 }
 
 export const pickUpWords = {
-  help: [{ usage: 'pick-up <sale>', description: "hand over a sale that waits at will-call, on this kiosk's printer" }],
+  help: [
+    { usage: 'pick-up <sale>', description: "hand over a sale that waits at will-call, on this kiosk's printer" },
+    { usage: 'pick-up <sale> --rest', description: 'hand over the tickets that still wait, if some were picked up' },
+  ],
   parse(words): PickUpRequest {
-    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS, { flags: ['rest'] });
     const sale = parseSaleId(requireOneArgument(positional, 'say which sale: pick-up <sale>; will-call NAME finds it'));
-    return { op: 'pick-up', sale, ...parseRequestOptions(options) };
+    return { op: 'pick-up', sale, ...(options.has('rest') && { rest: true }), ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, name, n, queued }: PickUpResponse) =>
     queued

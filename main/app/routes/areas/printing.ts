@@ -3,6 +3,7 @@ import { type Access, hasAccess, PRINT_ACCESS } from '../../../../shared/api/acc
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { PRINT_DECISIONS } from '../../../../shared/api/printing';
 import { ticketsSchema } from '../../../../shared/commands/fields.format';
+import { MAX_TICKETS_PER_BUY } from '../../../../shared/constants';
 import { saleIdSchema } from '../../../../shared/domain/ids';
 import { PAPER_TYPES } from '../../../../shared/domain/sales/paper';
 import { awaitsPickUp, isPickedUpElsewhere } from '../../../../shared/domain/sales/willCall';
@@ -12,6 +13,7 @@ import { includesTicket, type TicketRef } from '../../../io/printing/jobs';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
 import { getClerkId, requireLog } from './access';
+import { printDepositSlip } from './deposits';
 import { createReceiptPrinterRoutes } from './receiptPrinters';
 import { printDropSlip, printShiftReport } from './shifts';
 
@@ -23,6 +25,7 @@ const printRequestSchema = printChoiceSchema.extend({
   tickets: ticketsSchema.optional(),
   receipt: z.boolean().optional(),
   handOver: z.boolean().optional(),
+  after: z.int().min(1).max(MAX_TICKETS_PER_BUY).optional(),
 });
 
 /** The routes that preview and print tickets, and manage the print queue and the printers. */
@@ -45,7 +48,9 @@ export function createPrintRoutes(deps: RouteDeps) {
   const getPrintAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const sale = service.sale(id);
     if (!receipt && awaitsPickUp(sale)) return PRINT_ACCESS;
-    if (!receipt && sale?.pickedUp !== undefined && isPickedUpElsewhere(sale, service.view().kiosk.id)) return ['reprint'];
+    const isRest = !receipt && sale?.rest !== undefined && tickets?.every((ticket) => includesTicket(sale.rest!.tickets, ticket));
+    if (isRest) return PRINT_ACCESS;
+    if (!receipt && sale !== null && isPickedUpElsewhere(sale, service.view().kiosk.id)) return ['reprint'];
     const { items = [], receipts = 0, reversals = [] } = sale ?? {};
     const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
@@ -79,7 +84,7 @@ export function createPrintRoutes(deps: RouteDeps) {
     printDecision: route(
       ({ id, decision }) => {
         const job = queue.find(id);
-        if (decision === 'copy' && job?.kind === 'report') return ['sell', 'reports'];
+        if (decision === 'copy' && job?.kind === 'report') return job.report?.deposit ? ['reports'] : ['sell', 'reports'];
         // Clerks may repeat their own failed print job without the `reprint` permission.
         return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? getPrintAccess(job.sale, job.tickets, job.kind === 'receipt')
@@ -89,6 +94,7 @@ export function createPrintRoutes(deps: RouteDeps) {
       async ({ id, decision, choice }) => {
         // Regenerate a report instead of copying it, because the original may contain figures that this clerk is not allowed to see.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
+        if (report?.deposit !== undefined) return [await printDepositSlip(deps, report.deposit)];
         if (report?.drop !== undefined) return [await printDropSlip(deps, report.shift, report.drop)];
         return report === undefined ? queue.executeDecision(id, decision, choice) : [await printShiftReport(deps, report.shift)];
       },

@@ -57,6 +57,7 @@ const TRAITS: Readonly<Record<Kind, Traits>> = {
   'add-member': { ...USUAL, journal: 'before-sending', resumesAfterRestart: true, mayWaitAtLeader: true, waitsForNewcomer: true },
 
   clerk: USUAL,
+  bank: USUAL,
   confirm: USUAL,
   enrol: USUAL,
   event: USUAL,
@@ -65,6 +66,7 @@ const TRAITS: Readonly<Record<Kind, Traits>> = {
   list: USUAL,
   merge: USUAL,
   package: USUAL,
+  paid: USUAL,
   payment: USUAL,
   recount: USUAL,
   replace: USUAL,

@@ -20,6 +20,8 @@ export type Verdict =
   | 'kept'
   /** Its shift is closed or unknown here, or its sale has a refund. */
   | 'final'
+  /** A shift of this deposit is unknown here, or is in another deposit. */
+  | 'banked'
   /** Its event stays closed, because the site has the same game under another id. */
   | 'twin'
   | 'no_list'

@@ -5,6 +5,7 @@ import { mergeClerk } from '../clerks/commands/merge';
 import { mergeEventFact, mergePackage } from '../events/commands/merge';
 import { mergeListFact, mergeVisit, recountLists } from '../gate/commands/merge';
 import type { CommandHandler, State } from '../handler';
+import { mergeDeposit } from '../money/commands/bank';
 import { mergeDrawerFact } from '../money/commands/merge';
 import { mergeReplacement } from '../sales/commands/merge';
 import { mergeVenue } from '../site/commands/merge';
@@ -54,6 +55,8 @@ function mergeFact(state: State, fact: Fact, command: MergeCommand, slot: Slot):
     case 'recount':
     case 'payment':
       return mergeDrawerFact(state, fact, command, slot);
+    case 'deposit':
+      return mergeDeposit(state, fact, slot);
     default:
       return mergeEventFact(state, fact, command.facts);
   }

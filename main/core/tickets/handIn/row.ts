@@ -14,7 +14,8 @@ export type OfKind<K extends Kind> = Extract<AnyFact, { kind: K }>;
 export const STEPS = [
   ...['event', 'hold', 'package', 'list', 'code', 'visit', 'knownPayment'],
   'sales',
-  ...['replacement', 'payment', 'payIn', 'float', 'payOut', 'closing', 'recount', 'capacity', 'opening', 'erased', 'manager', 'clerk'],
+  ...['replacement', 'payment', 'payIn', 'float', 'payOut', 'closing', 'recount', 'depositTakenBack', 'deposit'],
+  ...['capacity', 'opening', 'erased', 'manager', 'clerk'],
 ] as const;
 export type Step = (typeof STEPS)[number];
 

@@ -1,4 +1,5 @@
 /** What a hand-in does with shifts, their cash and counts, and edited payments. */
+
 import type { MergeDetails } from '../../../../shared/commands/handIn/merge.format';
 import { CHECKS_PER_SHIFT_MAX, isReferencedKind } from '../../../../shared/domain/money/bankChecks';
 import type { Payment } from '../../../../shared/domain/money/payment';
@@ -11,6 +12,7 @@ import { findHandedInSale, identifySale } from '../sales/handIn';
 import type { Sale } from '../sales/sales';
 import type { ShopReader } from '../shopReader';
 import { findShiftNumber } from './commands/merge';
+import { DEPOSITS } from './depositHandIn';
 
 type ShiftKey = Pick<ShiftView, 'kiosk' | 'openedAt'>;
 
@@ -135,6 +137,7 @@ export const MONEY = {
       },
     },
   } satisfies Nested<ShopReader, Correction, Pick<Correction, 'shift' | 'sale'>>,
+  ...DEPOSITS,
 } satisfies SubjectTable;
 
 function identifyShift(shift: number, { shifts }: ShopReader): ShiftKey {

@@ -1,10 +1,13 @@
+import { supports, type VersionedLog } from '../../../../shared/domain/site/features';
 import type { SalesReader } from '../sales/state';
 import type { SiteReader } from '../site/state';
 import type { Saved, SnapshotHeader, Tables } from '../snapshotHeader';
+import { Deposits } from './deposits';
 import { Shifts, toBookedRefund, toTransaction } from './shifts';
 
 export interface MoneyState {
   readonly shifts: Shifts;
+  readonly deposits: Deposits;
 }
 
 export interface MoneyReader {
@@ -29,12 +32,13 @@ export interface MoneyReader {
       | 'view'
       | 'createOpenShift'
     >
-  > & { readonly corrections: Readonly<Shifts['corrections']> };
+  > & { readonly corrections: Readonly<Shifts['corrections']>; readonly reportedSince: ReadonlyMap<number, unknown> };
+  readonly deposits: Readonly<Pick<Deposits, 'all' | 'olderShifts' | 'isAsking' | 'findByShift'>>;
 }
 
 /** Restores the shifts. It works out from the reversals what each has lost since it was closed, because no snapshot has that. */
 export function restoreMoney(
-  { openShifts, lastShift, reportedSince, corrections, recounts }: SnapshotHeader,
+  { openShifts, lastShift, reportedSince, corrections, recounts, deposits, olderShifts }: SnapshotHeader,
   tables: Tables,
   state: SalesReader & Pick<SiteReader, 'venueSettings'>,
 ): MoneyState {
@@ -48,10 +52,13 @@ export function restoreMoney(
     const sale = sales.read(refund.sale);
     shifts.addUnpaid(sale.shift, toBookedRefund(state, sale, refund));
   }
-  return { shifts };
+  return { shifts, deposits: new Deposits(deposits, olderShifts) };
 }
 
-export function saveMoney({ shifts }: MoneyState): Saved<'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'reportedSince'> {
+export function saveMoney({
+  shifts,
+  deposits,
+}: MoneyState): Saved<'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'reportedSince' | 'deposits' | 'olderShifts'> {
   const { openShifts, lastShiftNumber, corrections, recounts, reportedSince } = shifts;
   return {
     openShifts,
@@ -59,5 +66,12 @@ export function saveMoney({ shifts }: MoneyState): Saved<'openShifts' | 'lastShi
     corrections: corrections.length === 0 ? undefined : corrections,
     recounts: recounts.length === 0 ? undefined : recounts,
     reportedSince: reportedSince.size === 0 ? undefined : [...reportedSince],
+    deposits: deposits.all.length === 0 ? undefined : deposits.all,
+    olderShifts: deposits.olderShifts || undefined,
   };
+}
+
+/** Call it before the log's version is raised. Nothing says whether the shifts that were closed until then have gone to the bank. */
+export function beforeNewVersion(state: MoneyState & VersionedLog, commandsVersion: number): void {
+  if (!supports(state, 'deposits') && supports({ commandsVersion }, 'deposits')) state.deposits.olderShifts = state.shifts.closedCount;
 }

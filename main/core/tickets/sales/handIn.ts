@@ -41,6 +41,7 @@ export const SALES = {
     },
   } satisfies Unread<Omit<Sale, keyof SaleExtras>>,
   references: 'with its sale',
+  keepers: 'never',
   undone: {
     rows: {
       ticketIndexes: 'with its sale',

@@ -36,6 +36,45 @@ describe('a sale that is kept for pick-up', () => {
     expect(readPickedUp()).toEqual({ by: 'print', kiosk: 1, at: 5_000 });
   });
 
+  it('gives the rest to the first kiosk that has seen how many are picked up, and no ticket twice', () => {
+    const { shop, run, target, handOver, readPickedUp } = keepForPickUp();
+    const takeRest = (kiosk: number, number: number, after: number) =>
+      run({ op: 'print', kiosk, handOver: true, after, ...target([number]) });
+    handOver(1, [1], 5_000);
+    expect(shop.sale(SALE)!.rest).toEqual({ tickets: target([2, 3]).tickets, after: 1 });
+    expect(takeRest(2, 1, 1)).toMatchObject(TAKEN);
+    expect(takeRest(2, 2, 1)).toMatchObject({ copies: [0] });
+    for (const refusal of [takeRest(3, 3, 1), handOver(1, [3])]) expect(refusal).toMatchObject({ ...TAKEN, said: { values: [SALE, 2] } });
+    // The power fails at kiosk 2.
+    const restored = new ShopState(shop.snapshot());
+    expect(applyOne(restored, { op: 'print', kiosk: 2, handOver: true, after: 1, ...target([3]) })).toMatchObject({ copies: [0] });
+    expect(takeRest(3, 3, 2)).toMatchObject({ copies: [0] });
+    expect(takeRest(2, 3, 1)).toMatchObject(TAKEN);
+    expect([shop.sale(SALE)!.rest, readPickedUp()]).toEqual([undefined, { by: 'print', kiosk: 1, at: 5_000 }]);
+  });
+
+  it('has a rest after a check-in, without the refunded tickets', () => {
+    const { shop, run, target, scan } = keepForPickUp();
+    scan('in', 1);
+    run({ op: 'void', ...target([3]) });
+    expect(shop.sale(SALE)!.rest).toEqual({ tickets: [{ event: 'match', number: 2 }], after: 1 });
+    expect(run({ op: 'print', kiosk: 1, handOver: true, after: 1, ...target([1, 2]) })).toMatchObject(TAKEN);
+    expect(run({ op: 'print', kiosk: 1, handOver: true, after: 1, ...target([2]) })).toMatchObject({ copies: [0] });
+  });
+
+  it('may be unpaid from its question until its approval is in the log, and never if the client has sold it', () => {
+    const { shop, run } = keepForPickUp();
+    const order = { op: 'buy', items: [{ event: 'match', category: 'adult', n: 1 }], payment: { kind: 'card' } } as const;
+    for (const fields of [{ pickUp: 'Kim', unapproved: true }, { unapproved: true }, { pickUp: 'Lee' }, {}])
+      run({ ...order, ...fields } as never);
+    const read = () => ['3.1', '4.1', '5.1', '6.1'].map((id) => new ShopState(shop.snapshot()).sale(id)!.mayBeUnpaid === true);
+    expect(read()).toEqual([true, true, false, false]);
+    for (const number of [4, 5]) run({ op: 'print', sale: `${number - 1}.1`, tickets: [{ event: 'match', number }] });
+    expect(read()).toEqual([true, false, false, false]);
+    run({ op: 'paid', sale: '3.1' });
+    expect([read(), shop.sale('3.1')!.pickUp]).toEqual([[false, false, false, false], 'Kim']);
+  });
+
   it('is picked up by a check-in, and waits again if that is undone', () => {
     const { handOver, scan, readPickedUp } = keepForPickUp();
     scan('in', 2, 5_000);

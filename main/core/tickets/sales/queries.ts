@@ -1,12 +1,17 @@
 /** The questions about a sale that need other subjects' state too. `ShopState` offers them as its methods. */
+
 import type { SaleView } from '../../../../shared/api/service';
 import type { BuyItem } from '../../../../shared/commands/sales/buy.format';
 import { groupByPackage } from '../../../../shared/domain/events/packages';
 import type { TicketCode } from '../../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../../shared/domain/ids';
+import type { PaymentCorrection } from '../../../../shared/domain/money/shifts';
+import { usesCard } from '../../../../shared/domain/money/takings';
 import type { Admission } from '../../../../shared/domain/sales/sales';
+import { supports } from '../../../../shared/domain/site/features';
 import { findChoices } from '../choices';
 import type { StateReader } from '../handler';
+import { findRest } from './pickUps';
 import { findTicketIndex, formatSaleId, listSecrets, type Sale, toSaleView, toSoldItems } from './sales';
 
 /** Returns a ticket's last entry, given its index in the sale, or null if it is unused. */
@@ -14,13 +19,28 @@ export type FindEntry = (ticketIndex: number) => Admission | null;
 
 /** Returns a sale as screens and printers see it, with its refunds and admissions. */
 export function viewSale(
-  { admissions, reversals, shifts }: StateReader,
+  state: StateReader,
   sale: Sale,
-  findEntry: FindEntry = (ticketIndex) => admissions.find({ sale: sale.row, ticketIndex }),
+  findEntry: FindEntry = (ticketIndex) => state.admissions.find({ sale: sale.row, ticketIndex }),
 ): SaleView {
-  const corrections = shifts.findCorrections(formatSaleId(sale));
-  const view = toSaleView(sale, reversals.findBySale(sale.row), (ticketIndex) => findEntry(ticketIndex) ?? undefined);
-  return corrections.length === 0 ? view : { ...view, corrections };
+  const corrections = state.shifts.findCorrections(formatSaleId(sale));
+  const view = toSaleView(sale, state.reversals.findBySale(sale.row), (ticketIndex) => findEntry(ticketIndex) ?? undefined);
+  const rest = findRest(state, sale, findEntry);
+  return {
+    ...view,
+    ...(corrections.length > 0 && { corrections }),
+    ...(rest && { rest }),
+    ...(mayBeUnpaid(state, view, corrections) && { mayBeUnpaid: true }),
+  };
+}
+
+/** A kiosk prints nothing of a sale whose card it is still asking for. A log without approvals does not say which sales those are. */
+function mayBeUnpaid(state: StateReader, sale: SaleView, corrections: readonly PaymentCorrection[]): boolean {
+  const isRecorded = supports(state, 'approvals');
+  const isAsked = isRecorded ? sale.unapproved : usesCard(sale.payment) || corrections.some(({ from }) => usesCard({ kind: from }));
+  if (!isAsked || sale.status !== 'live') return false;
+  if (isRecorded && sale.pickUp !== undefined) return true;
+  return sale.items.every(({ printed, states }) => !printed.some(Boolean) && !states.includes('used'));
 }
 
 /** Returns the view of the committed sale with this id, such as 2.1, or null. */

@@ -6,7 +6,7 @@ import type { PaymentDetails } from '../../../../shared/domain/money/payment';
 import type { SaleExtras } from '../../../../shared/domain/sales/saleExtras';
 import { invariant } from '../../../../shared/invariant';
 import { buildArray } from '../collections/buildArray';
-import { type Row, RowReader, type RowWriter } from '../collections/rows';
+import { type Row, RowReader, type Rows, type RowWriter } from '../collections/rows';
 import type { RowIndex } from './rowIndex';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
@@ -72,6 +72,7 @@ const EXTRAS: { readonly [Name in keyof SaleExtras]-?: StoredExtra<NonNullable<S
     read: (reader) => Array.from({ length: reader.u8() }, () => ({ id: reader.ascii(), name: reader.text(), lines: reader.u8() })),
   },
   pickUp: { flag: 0x04 << LINE_FLAGS_SHIFT, write: (writer, name) => writer.text(name), read: (reader) => reader.text() },
+  unapproved: { flag: 0x08 << LINE_FLAGS_SHIFT, write() {}, read: () => true },
 };
 const EXTRA_LIST = Object.entries(EXTRAS) as [keyof SaleExtras, StoredExtra<unknown>][];
 export const PICK_UP_FLAG = EXTRAS.pickUp.flag;
@@ -212,12 +213,24 @@ function findLineItemsOffset(view: DataView, clerkOffset: number): number {
   return claimsOffset + 2 + view.getUint16(claimsOffset);
 }
 
-/** Returns a number in which the flags of a sale's optional fields are set. */
-function readFlags(view: DataView, start: number): number {
+/** Returns where the flags of a sale's first line are in `view`, or null if it has no lines. */
+function findLineFlagsOffset(view: DataView, start: number): number | null {
   const itemsOffset = findLineItemsOffset(view, start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id));
   const rangesOffset = itemsOffset + 1 + LINE_ITEM_BYTES;
-  const lineFlags = view.getUint8(itemsOffset) === 0 ? 0 : view.getUint8(rangesOffset + view.getUint16(rangesOffset - 2) * RANGE_BYTES);
-  return view.getUint16(start + ROW_OFFSETS.index) | (lineFlags << LINE_FLAGS_SHIFT);
+  return view.getUint8(itemsOffset) === 0 ? null : rangesOffset + view.getUint16(rangesOffset - 2) * RANGE_BYTES;
+}
+
+/** Returns a number in which the flags of a sale's optional fields are set. */
+function readFlags(view: DataView, start: number): number {
+  const offset = findLineFlagsOffset(view, start);
+  return view.getUint16(start + ROW_OFFSETS.index) | (offset === null ? 0 : view.getUint8(offset) << LINE_FLAGS_SHIFT);
+}
+
+/** Takes `unapproved` off a sale. It has no bytes, so the rest of the row stays where it is. */
+export function clearUnapproved(rows: Rows, row: number): void {
+  const { view, start } = rows.read(row);
+  const offset = findLineFlagsOffset(view, start)!;
+  rows.setByte(row, offset - start, view.getUint8(offset) & ~(EXTRAS.unapproved.flag >> LINE_FLAGS_SHIFT));
 }
 
 export function isPickUpRow({ view, start }: Row): boolean {
@@ -244,7 +257,7 @@ function hasTicket(view: DataView, itemsOffset: number, event: number | undefine
 export function indexSaleRow(byEvent: RowIndex<number>, byShift: RowIndex<number>, row: number, { view, start }: Row): void {
   const at = view.getFloat64(start + ROW_OFFSETS.at);
   const shift = view.getUint32(start + ROW_OFFSETS.shift);
-  if (shift !== 0) byShift.add(row, at, shift);
+  byShift.add(row, at, shift);
   const itemsOffset = findLineItemsOffset(view, start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id));
   let offset = itemsOffset + 1;
   for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {

@@ -25,6 +25,7 @@ import { findPickedUp, type HandOver } from './pickUps';
 import { isUndo, markUnpaid, type Reversal } from './reversals';
 import { RowIndex } from './rowIndex';
 import {
+  clearUnapproved,
   EXTRA_FLAGS,
   flagExtras,
   indexSaleRow,
@@ -65,7 +66,10 @@ const HAND_OVER_BYTES = 9;
 const FLAGS = OFFLINE_FLAG | OWNED_FLAG | HANDED_IN_FLAG | EXTRA_FLAGS;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
-export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt' | 'setHandOver'>;
+export type PrintClaimTable = Pick<
+  Sales,
+  'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt' | 'setHandOver' | 'takeOver'
+>;
 
 /**
  * One line of a sale: tickets of one category. The row stores the category's name, price and comp flag as they were at the sale, so a
@@ -131,8 +135,11 @@ export interface Sale extends NewSale {
   readonly replacements: readonly Replacement[];
   /** The byte offset of the tickets' claims in the row. */
   readonly claimsOffset: number;
-  /** Set if the sale is kept for pick-up: its first claim, or null while it has none, and the byte offset of that in the row. */
-  readonly handOver?: { readonly first: HandOver | null; readonly offset: number } | undefined;
+  /**
+   * Set if the sale is kept for pick-up: its first claim, or null while it has none, and the byte offset of that in the row. `keeper` is
+   * the kiosk for which its other tickets are kept: that of the first claim, unless another has taken over.
+   */
+  readonly handOver?: { readonly first: HandOver | null; readonly keeper: KioskId | undefined; readonly offset: number } | undefined;
 }
 
 /** All sales in log order. The table also has a row for each request that was cancelled before it made a sale. */
@@ -140,7 +147,7 @@ export class Sales {
   private readonly index: RequestIndex;
   /** The sales by their time, and by the indexes of their events in `Inventory.pools`. */
   readonly rowIndex = new RowIndex<number>();
-  /** Like `rowIndex`, but with the number of each sale's shift in place of its events. */
+  /** Like `rowIndex`, but with the number of each sale's shift, or 0, in place of its events. */
   readonly shiftIndex = new RowIndex<number>();
   /** The row numbers of offline sales, by sale id. */
   private readonly offlineById = new Map<string, number>();
@@ -164,6 +171,8 @@ export class Sales {
     replacements: readonly Replacement[] = [],
     /** The references of checks and invoices, by row. They are not in the rows, because an edit changes their length. */
     readonly references = new Map<number, string>(),
+    /** The kiosks that have taken over the rest of a pick-up, by row. They are rare. */
+    readonly keepers = new Map<number, KioskId>(),
   ) {
     for (const replacement of replacements) this.addReplacement(replacement);
     this.index = new RequestIndex(rows.count);
@@ -307,15 +316,26 @@ export class Sales {
   /** Records where and when a sale that is kept for pick-up was handed over. Null makes it wait again. */
   setHandOver({ row, handOver }: Sale, first: HandOver | null): void {
     invariant(handOver !== undefined, `the sale in row ${row} is not kept for pick-up`);
+    this.keepers.delete(row);
     const view = new DataView(new ArrayBuffer(HAND_OVER_BYTES));
     view.setUint8(0, first?.kiosk ?? 0);
     view.setFloat64(1, first?.at ?? 0);
     for (let byte = 0; byte < HAND_OVER_BYTES; byte += 1) this.rows.setByte(row, handOver.offset + byte, view.getUint8(byte));
   }
 
+  /** Keeps the rest of a sale that another kiosk has begun to hand over for this kiosk. */
+  takeOver({ row }: Sale, kiosk: KioskId): void {
+    this.keepers.set(row, kiosk);
+  }
+
   /** Reports whether the sale in this row is or was kept for pick-up. It decodes nothing. */
   isPickUp(row: number): boolean {
     return isPickUpRow(this.rows.read(row));
+  }
+
+  /** Records that a sale's card was approved, or that its cash was taken instead. */
+  markPaid({ row }: Sale): void {
+    clearUnapproved(this.rows, row);
   }
 
   /** Replaces the recorded payment of a sale. */
@@ -514,7 +534,7 @@ export class Sales {
       tag: this.logTags.find(slot),
       offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
       ...readExtras(reader, extraFlags),
-      handOver: extraFlags & PICK_UP_FLAG ? readHandOver(reader) : undefined,
+      handOver: extraFlags & PICK_UP_FLAG ? readHandOver(reader, this.keepers.get(row)) : undefined,
       fromHold: heldPool && { pool: heldPool, id: reader.ascii(), n: reader.u16(), until: reader.ascii() },
       own: (indexWithFlags & OWNED_FLAG) !== 0,
       isHandedIn: (indexWithFlags & HANDED_IN_FLAG) !== 0,
@@ -537,9 +557,9 @@ export class Sales {
   }
 }
 
-function readHandOver(reader: RowReader): Sale['handOver'] {
+function readHandOver(reader: RowReader, keeper: KioskId | undefined): Sale['handOver'] {
   const [offset, kiosk, at] = [reader.offset, reader.u8(), reader.u53()];
-  return { first: kiosk === 0 ? null : { kiosk, at }, offset };
+  return kiosk === 0 ? { first: null, keeper: undefined, offset } : { first: { kiosk, at }, keeper: keeper ?? kiosk, offset };
 }
 
 const NOTHING_PAID: PaymentDetails = { kind: 'free', given: 0, change: 0, rounding: 0 };
@@ -728,6 +748,7 @@ export function toSaleView(
     shift,
     ...pickExtras(sale),
     ...(pickedUp && { pickedUp }),
+    ...(sale.handOver?.keeper !== undefined && { handedOverBy: sale.handOver.keeper }),
     receipts,
     reversals: reversals.map((reversal) => {
       const { ticketIndexes, at, slot, kiosk, clerk, approver, reason } = reversal;

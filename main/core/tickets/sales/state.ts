@@ -46,18 +46,19 @@ export interface SalesReader {
 
 /** Restores the sales and their reversals. They keep `state`, because the currency is only known once slot 1 is applied */
 export function restoreSales(
-  { replacements, references }: SnapshotHeader,
+  { replacements, references, keepers }: SnapshotHeader,
   tables: Tables,
   state: EventsState & Pick<SiteState, 'logTags' | 'venueSettings'>,
 ): SalesState {
   const getCurrency = () => state.venueSettings!.currency;
-  const sales = new Sales(state.inventory, getCurrency, state.logTags, tables.sales, replacements, new Map(references));
+  const sales = new Sales(state.inventory, getCurrency, state.logTags, tables.sales, replacements, new Map(references), new Map(keepers));
   return { sales, reversals: new Reversals(tables.undone, (row) => sales.readReportFields(row)) };
 }
 
-export function saveSales({ sales: { replacements, references } }: SalesState): Saved<'replacements' | 'references'> {
+export function saveSales({ sales: { replacements, references, keepers } }: SalesState): Saved<'replacements' | 'references' | 'keepers'> {
   return {
     replacements: replacements.length === 0 ? undefined : replacements,
     references: references.size === 0 ? undefined : [...references],
+    keepers: keepers.size === 0 ? undefined : [...keepers],
   };
 }

@@ -15,6 +15,7 @@ import { ALPHA } from '../../../paxos';
 import { assertRule } from '../../../simulator/violation';
 import { commandsIn, type Value } from '../../formats/values';
 import { deriveReserveId } from '../reserves/reserves';
+import { ModelDeposits } from './modelDeposits';
 import { ModelEvent } from './modelEvent';
 import { admitGroup, moveCountedEntry } from './modelGroups';
 import { ModelPackages, matchPackages } from './modelPackages';
@@ -110,6 +111,7 @@ interface Request {
 export class Model {
   readonly events = new Map<string, ModelEvent>();
   readonly packages = new ModelPackages(this.events);
+  private readonly deposits = new ModelDeposits();
   readonly sales = new Map<string, ModelSale>();
   /** The incarnation of each member. */
   members: Pick<ReadonlyMap<number, string>, 'get' | 'keys' | 'size'> = new Map();
@@ -253,6 +255,8 @@ export class Model {
         return this.replace(command);
       case 'payment':
         return this.correctPayment(command);
+      case 'paid':
+        return this.sales.has(command.sale) ? this.succeed({ sale: command.sale }) : refuse('unknown_sale');
       case 'print':
       case 'confirm':
         return this.print(command);
@@ -279,6 +283,8 @@ export class Model {
         if ([...this.stolen].some((kiosk) => this.members.get(kiosk) !== undefined)) return refuse('not_allowed');
         this.resetCodeHash = command.hash;
         return this.succeed({});
+      case 'bank':
+        return this.deposits.check(command, actual, this.shifts);
       case 'recount':
         return this.recount(command);
       case 'shift':
@@ -579,7 +585,10 @@ export class Model {
       if (command.handOver && !command.receipt) {
         if (sale.tickets.every((ticket) => ticket.returned || this.event(ticket).status === 'cancelled')) return refuse('closed');
         const goesOn = sale.handedOverBy === command.kiosk && tickets.every(({ claims }) => claims === 0);
-        if (this.isPickedUp(sale) && !goesOn) return refuse('printed');
+        const taken = sale.tickets.filter((ticket) => ticket.claims > 0 || this.isUsed(sale.id, ticket));
+        const takesRest = command.after === taken.length && !tickets.some((ticket) => taken.includes(ticket));
+        if (this.isPickedUp(sale) && !goesOn && !takesRest) return refuse('printed');
+        if (sale.pickUp !== undefined) sale.handedOverBy = command.kiosk;
       }
       if (sale.pickUp !== undefined && !command.receipt) sale.handedOverBy ??= command.kiosk;
       // Only the sale's owner may print an original (copy 0). For any other kiosk, count the original as already claimed.
@@ -1089,8 +1098,9 @@ export function fingerprint(command: Command): string {
   if (command.op === 'list') return canonicalJson([command.list, { ...command.action, draft: 0, digests: 0, isFirst: 0, rules: 0 }]);
   if (command.op === 'enrol') return canonicalJson({ ...command.enrolment, by: undefined, signature: undefined });
   if (command.op === 'recount') return canonicalJson([command.op, command.shift, command.counted, command.reason]);
+  if (command.op === 'bank') return canonicalJson([command.op, { ...command.action, covers: undefined, until: undefined }]);
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
-  if (command.op === 'print' && command.handOver) return `hand-over ${fingerprint({ ...command, handOver: undefined })}`;
+  if (command.op === 'print' && command.handOver) return `hand-over ${command.after} ${fingerprint({ ...command, handOver: undefined })}`;
   if (command.op === 'admit' && command.group)
     return canonicalJson([command.action, command.sale, command.event, command.group.count ?? 0]);
   const fields: Readonly<Record<string, unknown>> = command;

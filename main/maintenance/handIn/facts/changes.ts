@@ -16,6 +16,7 @@ const HEADINGS = {
   no_list: 'lost_no_list',
   kept: 'lost_kept',
   final: 'lost_final',
+  banked: 'lost_banked',
   refused: 'lost_refused',
   unrelated: 'lost_unrelated',
   distrusted: 'lost_distrusted',

@@ -109,7 +109,7 @@ export class Merges {
 
 /** Names the thing that a fact is about. The facts about one thing go into one command if they fit, so that none is ever half created. */
 function identifyThing(fact: AnyFact): string {
-  if (fact.kind === 'movement') return fact.requestId;
+  if ('requestId' in fact) return fact.requestId;
   if (fact.kind === 'package') return fact.package;
   if ('openedAt' in fact) return `${fact.kiosk} ${fact.openedAt}`;
   return 'clerk' in fact ? fact.clerk : 'list' in fact ? fact.list : 'event' in fact ? fact.event : '';

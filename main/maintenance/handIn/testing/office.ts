@@ -1,8 +1,20 @@
 /** Generates the work of a box office, with every command that a person can send, and reads back what a hand-in must preserve. */
+
 import type { Command } from '../../../../shared/commands';
 import { HOUR_MS, MINUTE_MS } from '../../../../shared/constants';
 import { REFERENCED_KINDS } from '../../../../shared/domain/money/bankChecks';
-import { formatSaleId, listChecks, type Sale, ShopState, toSoldItems, toTicketSaleId } from '../../../core/tickets';
+import { sumAmounts } from '../../../../shared/domain/money/deposit';
+import type { ClosedShift } from '../../../../shared/domain/money/shifts';
+import {
+  formatSaleId,
+  listChecks,
+  listUndeposited,
+  type Sale,
+  ShopState,
+  toDepositAmounts,
+  toSoldItems,
+  toTicketSaleId,
+} from '../../../core/tickets';
 import { batch, bootstrap, event, fakeKey, type PartialCommand, PIN } from '../../../core/tickets/fixtures';
 import { member } from '../../../paxos/fixtures';
 import type { Random } from '../../../simulator/random';
@@ -90,7 +102,7 @@ function listSteps(log: TestLog, random: Random): Record<Op, () => PartialComman
       secret: random.int(1, 2 ** 31),
       payment: random.pick([{ kind: 'cash' }, { kind: 'card' }, ...referenced] as const),
       ...(hold !== undefined && random.chance(0.5) && { hold }),
-      ...(money % 300 === 0 && { pickUp: `Guest ${money}` }),
+      ...(money % 300 === 0 && { pickUp: `Guest ${money}`, unapproved: true as const }),
     }),
     cancel: () => (sale === undefined ? null : { op: 'cancel', target: sale.requestId, restoresHold: true }),
     void: () =>
@@ -198,6 +210,14 @@ function listSteps(log: TestLog, random: Random): Record<Op, () => PartialComman
       const shift = random.int(1, 3);
       return { op: 'recount', shift, counted: money, reason: 'Miscounted', ...(money % 200 === 0 && { checks: tickSome(shift) }) };
     },
+    bank: () => {
+      if (money % 300 === 0) return { op: 'bank', action: { kind: 'take-back', deposit: 1, reason: 'Wrong bag' } };
+      const parts = listUndeposited(shop).map((shift) => toDepositAmounts(shifts.view(shift) as ClosedShift));
+      // The added amount covers the starting cash, which few of these counts reach.
+      const added = { cents: 1_000_000, reason: 'Found' };
+      return { op: 'bank', action: { kind: 'make', total: sumAmounts(parts, added.cents).total, added, bag: String(money) } };
+    },
+    paid: () => withTicket((sold) => ({ op: 'paid', sale: sold })),
     site: () => ({ op: 'site', place: `Hall ${money}` }),
     'reset-code': () => ({ op: 'reset-code', hash: String(money).padStart(64, '0') }),
     lend: () => ({ op: 'lend', kiosk: 3, incarnation: 'incarnation3', after: reserves.findNewestId(3), wanted: [{ event: id, n: 2 }] }),
@@ -285,6 +305,9 @@ export function observe(shop: ShopState, lost: ShopState) {
   );
   return {
     pickUps: pickUps.sort(),
+    deposits: shop.deposits.all
+      .map(({ requestId, shifts, added, takenBack }) => ({ requestId, sums: sumAmounts(shifts, added?.cents), takenBack }))
+      .sort((a, b) => a.requestId.localeCompare(b.requestId)),
     venue: shop.venueSettings,
     events,
     packages: byId(shop.packages.values()),

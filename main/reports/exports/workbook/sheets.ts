@@ -6,6 +6,7 @@ import type { KioskView } from '../../../../shared/api/service';
 import { DAY_MS } from '../../../../shared/constants';
 import { toWallClock } from '../../../../shared/domain/day';
 import { getCentsPerCurrencyUnit } from '../../../../shared/domain/money/money';
+import { chooseSheetSize } from '../../../../shared/domain/sales/paper';
 import { getSheetFormats, type SiteFormat } from '../../../../shared/i18n/formatters';
 import { listFileWarnings, listTables } from '../../../../shared/reports';
 import { defineGames } from '../../../../shared/reports/games';
@@ -41,7 +42,7 @@ export async function* listSheets(contents: WorkbookContents, site: SiteFormat, 
     const { columns, rows } = table;
     const sheet = nameSheet(table.title);
     const labels = columns.map(({ label, place }, index) => (place === 'below' ? `${columns[index - 1]!.label}: ${label}` : label));
-    yield { sheet, rows: [{ cells: table.notes ? [...labels, texts.notes] : labels }] };
+    yield { sheet, paper: chooseSheetSize(site), rows: [{ cells: table.notes ? [...labels, texts.notes] : labels }] };
     const toRow = (row: unknown) => {
       const cells = columns.map((column) => convert(column.cell(row)));
       if (table.notes) cells.push(table.notes(row).filter(Boolean).join(' · '));

@@ -47,6 +47,17 @@ const CSV_TABLES: Record<string, string> = {
 
 const toCents = (amount: unknown) => Math.round(Number(amount) * 100);
 
+it.each([
+  ['US', 1],
+  ['DE', 9],
+])('a workbook for %s has the paper size %i on every sheet, and names its font', async (region, size) => {
+  const files = Object.entries(unzipSync(await writeWorkbook(createOfficeReports({ ...AMERICAN, region }), {}, 'en')));
+  const read = (name: RegExp) => files.flatMap(([path, bytes]) => (name.test(path) ? strFromU8(bytes) : []));
+  expect(new Set(read(/worksheets\/sheet\d+.xml$/).map((xml) => /paperSize="(\d+)"/.exec(xml)?.[1]))).toEqual(new Set([String(size)]));
+  const fonts = read(/styles.xml$/)[0]!.match(/<font>.*?<\/font>/g)!;
+  expect(fonts.filter((font) => !font.includes('<name val="Arial"/>'))).toEqual([]);
+});
+
 it('a workbook begins with Games and Journal, whose amounts, dates and counts are typed', async () => {
   const sheets = await readWorkbook(await writeWorkbook(createOfficeReports(AMERICAN), {}, 'en'));
   expect(Object.keys(sheets).slice(0, 3)).toEqual(['Games', 'Journal', 'Statement']);

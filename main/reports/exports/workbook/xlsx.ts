@@ -1,4 +1,5 @@
-import writeXlsxFile, { type Cell, type CellObject } from 'write-excel-file/node';
+import writeXlsxFile, { type Cell, type CellObject, type Feature } from 'write-excel-file/node';
+import type { SheetFormat } from '../../../../shared/domain/sales/paper';
 
 /**
  * A cell as it passes to the thread that writes the file. A string is text. The others are numbers, with the format that shows them as an
@@ -9,6 +10,8 @@ export type SheetCell = null | string | number | readonly [value: number, format
 /** Some rows of a sheet. The parts of a sheet follow each other, and the first one begins with its head. */
 export interface SheetPart {
   readonly sheet: string;
+  /** The paper of the site's region. The part with the head has it. */
+  readonly paper?: SheetFormat;
   readonly rows: readonly { readonly cells: readonly SheetCell[]; readonly isBold?: boolean }[];
 }
 
@@ -16,6 +19,11 @@ export interface SheetPart {
 const COLUMN_WIDTH_MAX = 60;
 /** Room for the padding, and for bold and wide letters. */
 const COLUMN_MARGIN = 3;
+
+/** Every spreadsheet program has this font, or one with the same widths. */
+const FONT = { fontFamily: 'Arial', fontSize: 10 };
+/** The numbers of the paper sizes in ECMA-376, part 1, section 18.3.1.63. */
+const PAPER_SIZES: Readonly<Record<SheetFormat, number>> = { letter: 1, a4: 9 };
 
 /** Returns the bytes of an xlsx file. This blocks its thread for as long as it takes. */
 export function writeXlsx(parts: readonly SheetPart[]): Promise<Uint8Array> {
@@ -33,7 +41,14 @@ export function writeXlsx(parts: readonly SheetPart[]): Promise<Uint8Array> {
       orientation: 'landscape' as const,
     };
   });
-  return writeXlsxFile(sheets).toBuffer();
+  return writeXlsxFile(sheets, { ...FONT, features: [setPaperSize(parts[0]?.paper ?? 'a4')] }).toBuffer();
+}
+
+/** The library has no option for this, and always says A4. */
+function setPaperSize(paper: SheetFormat): Feature<never> {
+  const transformElementAttributes = (tag: string, attributes: Record<string, string | number>) =>
+    tag === 'pageSetup' ? { ...attributes, paperSize: PAPER_SIZES[paper] } : attributes;
+  return { files: { transform: { 'xl/worksheets/sheet{id}.xml': { transformElementAttributes } } } };
 }
 
 /** Estimates a cell's width in characters. A spreadsheet shows ### for a number that does not fit. */

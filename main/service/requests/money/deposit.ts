@@ -1,7 +1,7 @@
 import { toDeposit } from '../../../../shared/api/deposit';
 import { type Response, refusalFactory } from '../../../../shared/api/responses';
 import type { DepositRequest } from '../../../../shared/commands/money/deposit';
-import { getDayRange, parseDayRange, toDateInput } from '../../../../shared/domain/day';
+import { type DayRange, getDayRange, parseDayRange, toDateInput } from '../../../../shared/domain/day';
 import { messageFields } from '../../../../shared/i18n/messages';
 import type { Reports } from '../../../reports/reports';
 import type { HandlerDeps } from '../handler';
@@ -13,10 +13,14 @@ export async function handleDeposit(
   { siteTime, isOnline }: Pick<HandlerDeps['engine'], 'siteTime' | 'isOnline'>,
   timeZone: string,
 ): Promise<Response> {
-  const toRange = (day: string) => parseDayRange(day, timeZone) ?? getDayRange(siteTime, timeZone, day === 'yesterday' ? 1 : 0);
-  const [{ from }, { to }] = [toRange(first), toRange(last)];
+  const [{ from }, { to }] = [resolveDay(first, siteTime, timeZone), resolveDay(last, siteTime, timeZone)];
   if (to <= from) return refusalFactory('deposit')('bad_request', messageFields('days_reversed'));
   const { drawers } = await reports.report({ from, to });
   const days = { first: toDateInput(from, timeZone), last: toDateInput(to - 1, timeZone) };
   return { ok: true, op: 'deposit', ...days, ...toDeposit(drawers!), ...(!isOnline && { isCutOff: true }) };
+}
+
+/** @param day a date, `today` or `yesterday` */
+export function resolveDay(day: string, now: number, timeZone: string): DayRange {
+  return parseDayRange(day, timeZone) ?? getDayRange(now, timeZone, day === 'yesterday' ? 1 : 0);
 }

@@ -1,5 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { type Response, refusalFactory } from '../../../../shared/api/responses';
+import type { SaleView } from '../../../../shared/api/service';
 import { listUnprintedTickets } from '../../../../shared/api/unprinted';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields.format';
 import type { PickUpRequest } from '../../../../shared/commands/sales/willCall';
@@ -43,22 +44,25 @@ async function handOver(request: PickUpRequest, requestId: string, deps: Handler
   const sale = reprinter.findLiveSale(request, requestId);
   if ('ok' in sale) return sale;
   if (sale.pickUp === undefined) return refuse('not_allowed', messageFields('not_for_pick_up', id));
-  if (sale.pickedUp !== undefined) return refuse('printed', messageFields('picked_up', id, sale.pickedUp.kiosk));
+  if (sale.rest !== undefined && !request.rest) return refuse('printed', messageFields('picked_up_in_part', id, sale.rest.tickets.length));
+  if (sale.pickedUp !== undefined && sale.rest === undefined) return refuse('printed', messageFields('picked_up', id, sale.pickedUp.kiosk));
   const obstacle = cards.findObstacle(id, 'tickets');
   if (obstacle !== null) return refuse('not_allowed', toMessageFields(obstacle));
-  const tickets = listUnprintedTickets(sale);
+  const { tickets = listUnprintedTickets(sale), after } = sale.rest ?? {};
   if (tickets.length === 0) return refuse('closed', messageFields('event_cancelled', sale.items[0]!.eventName));
   if (window === null) return refuse('not_allowed', messageFields('no_window', id));
   try {
-    await window.print({ sale, tickets, handOver: true });
+    await window.print({ sale, tickets, handOver: true, after });
   } catch (error) {
     const why = describeError(error);
     const reason = why.code === 'picked_up' ? 'printed' : why.code === 'hand_over_needs_network' ? 'no_majority' : 'not_allowed';
     return refuse(reason, toMessageFields(why));
   }
   const deadline = performance.now() + timeoutMs;
-  while (awaitsPickUp(engine.findSale(id)) && performance.now() < deadline) await setTimeout(CLAIM_POLL_MS);
-  const after = engine.findSale(id) ?? sale;
-  if (isPickedUpElsewhere(after, self.id)) return refuse('printed', messageFields('picked_up', id, after.pickedUp!.kiosk));
-  return { ok: true, op, requestId, sale: id, name: sale.pickUp, n: tickets.length, ...(awaitsPickUp(after) && { queued: true }) };
+  const waits = (now: SaleView | null) => (after === undefined ? awaitsPickUp(now) : now?.rest?.after === after);
+  while (waits(engine.findSale(id)) && performance.now() < deadline) await setTimeout(CLAIM_POLL_MS);
+  const now = engine.findSale(id) ?? sale;
+  if (isPickedUpElsewhere(now, self.id, after))
+    return refuse('printed', messageFields('picked_up', id, now.handedOverBy ?? now.pickedUp!.kiosk));
+  return { ok: true, op, requestId, sale: id, name: sale.pickUp, n: tickets.length, ...(waits(now) && { queued: true }) };
 }

@@ -6,6 +6,7 @@ import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { ShopState } from '../../../core/tickets';
 import { batch } from '../../../core/tickets/fixtures';
+import { DepositReports } from '../../../reports/money/deposits';
 import { createSession } from '../../signIn/testing/session';
 import type { HandlerDeps } from '../handler';
 import { Requests } from '../requests';
@@ -20,6 +21,7 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     shop,
     findSale: (id: string) => shop.sale(id),
     siteTime: now,
+    isOnline: true,
     problem: null,
     ...fakeLookUps(shop),
     ledger: { unreportedSales: () => [] },
@@ -38,7 +40,8 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     links: { listKeys: { ids: [] } },
     outbox: { on() {} },
     window: null,
-    cards: { enter: () => null, find: () => undefined, findObstacle: () => null },
+    reports: { deposits: new DepositReports(() => shop) },
+    cards: { mark: (command: Command) => command, enter: () => null, find: () => undefined, findObstacle: () => null },
   } as unknown as HandlerDeps;
   const requests = new Requests({ ...parts, submitter: new Submitter(parts), reprinter: new Reprinter(parts) }, createSession(shop));
 

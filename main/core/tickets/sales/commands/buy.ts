@@ -157,6 +157,7 @@ export function resolveOrder(state: StateReader, command: BuyCommand): Order | R
     heldFor,
     packages: packages.length === 0 ? undefined : packages,
     pickUp: command.pickUp,
+    unapproved: command.unapproved,
   };
   return { quantities, lines, total, extras };
 }

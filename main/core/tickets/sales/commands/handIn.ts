@@ -1,15 +1,17 @@
 import type { Slot } from '../../../../../shared/ballot';
 import type { SaleHistory } from '../../../../../shared/domain/handIn/handIn';
 import type { ReconciliationNote } from '../../../../../shared/domain/reserves/reserves';
+import { supports } from '../../../../../shared/domain/site/features';
 import { identifySoldTicket, recordScan } from '../../gate/commands/admit';
 import { applyMove, countEntries, findMove, listMembers, toRemoval } from '../../gate/countedEntries';
 import { findLastEntry, orderValidScans, type RecordedScan } from '../../gate/scans';
 import type { State, StateReader } from '../../handler';
 import { toRefund, toTransaction } from '../../money/shifts';
-import { type HandOver, isClaimedHere } from '../pickUps';
+import { isClaimedHere } from '../pickUps';
 import { formatSaleId, type Sale, selectTickets } from '../sales';
 import { isUnissued, isUsed } from './reversal';
 
+type HandOver = NonNullable<SaleHistory['handOver']>;
 type HandedInAdmission = SaleHistory['admissions'][number];
 type HandedInReversal = SaleHistory['reversals'][number];
 
@@ -25,8 +27,18 @@ export function findNewHistory(state: StateReader, sale: Sale, { reversals, admi
         status === 'void' ? ticketIndexes.length > 0 : ticketIndexes.length === sale.returned.length && mayCancel(),
       ),
     admissions: admissions.filter((admission) => isNewAdmission(state, sale, admission)),
-    ...(handOver && sale.handOver?.first === null && { handOver }),
+    ...(handOver && isNewHandOver(state, sale, handOver) && { handOver }),
   };
+}
+
+function isNewHandOver(state: StateReader, sale: Sale, handOver: HandOver): boolean {
+  if (sale.handOver === undefined) return false;
+  return sale.handOver.first === null || (supports(state, 'partialPickUps') && listUnclaimed(sale, handOver).length > 0);
+}
+
+/** Lists the tickets that the other log has handed over, and this one has not. */
+function listUnclaimed(sale: Sale, { ticketIndexes }: HandOver): number[] {
+  return [...sale.claims.keys()].filter((index) => (ticketIndexes?.includes(index) ?? true) && !isClaimedHere(sale, index));
 }
 
 function isNewAdmission(state: StateReader, sale: Sale, { ticketIndex, kiosk, at, byCount }: HandedInAdmission): boolean {
@@ -71,7 +83,7 @@ export function recordHistory(
   const notes: ReconciliationNote[] = [];
   const sale = sales.read(row);
   sales.markHandedIn(sale);
-  if (history.handOver !== undefined && sale.handOver?.first === null) recordHandOver(state, sale, history.handOver);
+  if (history.handOver !== undefined && isNewHandOver(state, sale, history.handOver)) recordHandOver(state, sale, history.handOver);
   // The counted entries come first, so that one which a scan displaces goes to a ticket that none of them needs.
   for (const asked of history.admissions.toSorted((a, b) => (b.byCount ?? 0) - (a.byCount ?? 0))) {
     if (!isNewAdmission(state, sale, asked)) continue;
@@ -115,10 +127,10 @@ function moveIfTaken(state: State, sale: Sale, counted: HandedInAdmission, { adm
   return { ...counted, ticketIndex: spare.key.ticketIndex };
 }
 
-/** The other log has printed the originals, so each ticket gets a claim, and any print here is a copy. */
-function recordHandOver({ sales, now }: State, sale: Sale, { kiosk, at }: HandOver): void {
-  sales.setHandOver(sale, { kiosk, at: Math.min(at, now) });
-  for (const ticketIndex of sale.claims.keys()) if (!isClaimedHere(sale, ticketIndex)) sales.claim(sale, ticketIndex);
+/** The other log has printed these originals, so each gets a claim, and any print here is a copy. */
+function recordHandOver({ sales, now }: State, sale: Sale, handOver: HandOver): void {
+  if (sale.handOver!.first === null) sales.setHandOver(sale, { kiosk: handOver.kiosk, at: Math.min(handOver.at, now) });
+  for (const ticketIndex of listUnclaimed(sale, handOver)) sales.claim(sale, ticketIndex);
 }
 
 /** Unlike a refund that is made here, this frees no number. The other log may have sold it again, in entries that are not handed in. */

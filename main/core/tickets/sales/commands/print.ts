@@ -3,7 +3,7 @@ import type { ConfirmCommand } from '../../../../../shared/commands/sales/confir
 import type { PrintCommand } from '../../../../../shared/commands/sales/print.format';
 import type { CommandHandler, State } from '../../handler';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../../refusals';
-import { findPickedUp, isClaimedHere } from '../pickUps';
+import { findPickedUp, isClaimedHere, listPickedUp } from '../pickUps';
 import { findTicketIndex, listReplacements, listValidIndexes, type PrintClaimTable, type Sale, selectTickets } from '../sales';
 
 /** The part of the state that printing uses. The ledger supplies its own implementation for printing offline. */
@@ -17,7 +17,12 @@ export type PrintState = Pick<State, 'findOwner'> &
  * claim of a sale that is kept for pick-up is recorded as its hand-over.
  */
 export const print = {
-  fingerprint: ({ sale, receipt, tickets, handOver }) => [sale, receipt === true ? 'receipt' : tickets, ...(handOver ? ['hand-over'] : [])],
+  fingerprint: ({ sale, receipt, tickets, handOver, after }) => [
+    sale,
+    receipt === true ? 'receipt' : tickets,
+    ...(handOver ? ['hand-over'] : []),
+    ...(after === undefined ? [] : [after]),
+  ],
 
   apply(state: PrintState, command, slot): CommandResult {
     const { sale: id, receipt, tickets, incarnation, offline, issued } = command;
@@ -32,6 +37,7 @@ export const print = {
     const refusal = command.handOver ? checkHandOver(state, sale, ticketIndexes, command) : null;
     if (refusal !== null) return refusal;
     if (sale.handOver?.first === null && tickets.length > 0) sales.setHandOver(sale, { kiosk: command.kiosk, at: command.at });
+    else if (command.handOver && sale.handOver && sale.handOver.keeper !== command.kiosk) sales.takeOver(sale, command.kiosk);
     // A digest stands in for a signature, and whoever had the lost kiosk's disk could have written one into its ledger.
     const digests = command.importedBy === undefined ? (command.digests ?? []) : [];
     for (const [index, digest] of digests.entries())
@@ -52,14 +58,19 @@ export const print = {
 
 /**
  * Refuses a second pick-up, and one whose events are all cancelled. A roll printer claims one ticket at a time, so the first claim keeps
- * the whole sale for its kiosk. Otherwise two kiosks that start together would each get some of the originals.
+ * the whole sale for its kiosk. Otherwise two kiosks that start together would each get some of the originals. Another kiosk gets the rest
+ * only by naming how many tickets are picked up. Its claim changes that number, so of two that have seen the same, only one succeeds.
  */
 function checkHandOver({ admissions }: PrintState, sale: Sale, ticketIndexes: readonly number[], command: PrintCommand): Refused | null {
   const isCalledOff = selectTickets(sale, listValidIndexes(sale)).items.every(({ pool }) => pool.isCancelled);
   if (isCalledOff) return refuse('print', 'closed', 'event_cancelled', sale.items[0]!.pool.spec.name);
-  const pickedUp = findPickedUp(sale, (ticketIndex) => admissions?.find({ sale: sale.row, ticketIndex }));
-  const isContinued = sale.handOver?.first?.kiosk === command.kiosk && !ticketIndexes.some((index) => isClaimedHere(sale, index));
-  return pickedUp === null || isContinued ? null : refuse('print', 'printed', 'picked_up', command.sale, pickedUp.kiosk);
+  const findEntry = (ticketIndex: number) => admissions?.find({ sale: sale.row, ticketIndex });
+  const [pickedUp, taken] = [findPickedUp(sale, findEntry), listPickedUp(sale, findEntry)];
+  const isContinued = sale.handOver?.keeper === command.kiosk && !ticketIndexes.some((index) => isClaimedHere(sale, index));
+  const isRest = command.after === taken.filter(Boolean).length && !ticketIndexes.some((index) => taken[index]);
+  if (pickedUp === null || isContinued || isRest) return null;
+  const hasChangedHands = sale.handOver!.keeper !== sale.handOver!.first?.kiosk;
+  return refuse('print', 'printed', 'picked_up', command.sale, hasChangedHands ? sale.handOver!.keeper! : pickedUp.kiosk);
 }
 
 /** Records that tickets were printed, or releases their claims if printing certainly failed. This is allowed even after a refund. */
