@@ -1,4 +1,4 @@
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
 import {
   eventTile,
@@ -58,21 +58,27 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await goToScreen(page, 'Shift');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
 
-  // A sale of a closed shift was never paid. That shift was short, and the next one must not be over.
+  // The card of a closed shift's sale has failed. Its cash was taken, and goes back from today's drawer.
   await executeOk(page, { op: 'buy', id: 'unpaid', items: [{ event: 'match', n: 1 }], payment: { kind: 'split', cash: 500 } });
   await call(page, 'acknowledge', 'unpaid');
-  await executeOk(page, { op: 'shift', action: { kind: 'close', counted: 10_000 } });
+  await executeOk(page, { op: 'shift', action: { kind: 'close', counted: 10_500 } });
   await executeOk(page, { op: 'shift', action: { kind: 'open', float: 10_000 } });
   await resize(app, page, 1024, 600);
   await goToScreen(page, 'Sales');
   await press(await selectSale(page), 'Refund');
   await press(dialog, 'Payment failed');
-  await expect(dialog).toContainText(/Refund amount \(cash\) \$5.00.*with Pay out.*payment of \$7.00 failed/);
+  await auditScreen(page, 'cash question');
+  await press(dialog, 'Yes, taken');
+  await expect(dialog).toContainText(/Refund amount \(cash\) \$5.00.*payment of \$7.00 failed/);
   await auditScreen(page, 'payment failed');
   await press(dialog, 'Refund the sale');
-  await expect(page.getByTestId('toast')).toContainText(/Give back in cash \$5.00.*with Pay out/);
+  await expect(page.getByTestId('toast')).toContainText('Give back in cash $5.00');
+  await executeOk(page, { op: 'shift', action: { kind: 'drop', cents: 9_000 } });
   await goToScreen(page, 'Shift');
-  await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
+  await press(page, /^Safe drop.*90\.00/, 'Take back …');
+  await auditScreen(page, 'take back');
+  await press(dialog, 'Take it back');
+  await expect(page.getByTestId('shift-report')).toContainText(/Expected in the drawer\$95.00.*Safe drop taken back/);
 });
 
 test('a lost ticket is replaced, and only scans of current codes select tickets for a refund', async ({ soloSite }) => {
@@ -158,7 +164,7 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await expect(page.getByTestId('leftover-refunds')).toHaveCount(0);
 });
 
-test('a category with a quota sells no more than that', async ({ soloSite }) => {
+test('a category with a quota sells no more than that', NIGHTLY, async ({ soloSite }) => {
   const { page } = await openKioskWithShift(soloSite);
   await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();

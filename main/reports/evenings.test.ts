@@ -10,6 +10,8 @@ import { getTotals, SHIFT_PAYMENT_KINDS, sumSinceClosing, type TotalsByPaymentKi
 import { TENDERS } from '../../shared/domain/money/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatId } from '../../shared/i18n/ticketText';
+import { listDrawerTables } from '../../shared/reports/drawers';
+import { createReportText } from '../../shared/reports/text';
 import { DEPTH, sample } from '../../shared/testing/depth';
 import { slowIt } from '../../shared/testing/slow';
 import { toLogEntryView } from '../io/history/logEntryView';
@@ -353,7 +355,8 @@ function toPeriodTest({ from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery) 
 /** Compares each line of the statement with the tally, and checks that the report shows all that the thief has taken. */
 async function checkStatement(evening: Evening, reports: Reports, query: ReportQuery) {
   const isInPeriod = toPeriodTest(query);
-  const { statement, cards, clerks, referenced, owed, shifts } = (await reports.report(query)).drawers!;
+  const report = (await reports.report(query)).drawers!;
+  const { statement, cards, clerks, referenced, owed, shifts } = report;
   const { movements } = await reports.movements(query);
   const lines = listLines(evening);
   const drawers = evening.drawers.filter(({ counts }) => isInPeriod(counts[0]));
@@ -386,7 +389,9 @@ async function checkStatement(evening: Evening, reports: Reports, query: ReportQ
   expect(statement.lines, JSON.stringify(query)).toEqual(expected);
   for (const { shift, cents } of statement.countedElsewhere)
     expect(cents).toBe(-sumCash((line) => isInPeriod(line) && line.drawer.number === shift));
-  expect(sum(movements, ({ isCounted, kind, cents }) => (isCounted ? (kind === 'in' ? cents : -cents) : 0))).toBe(cashIn - cashOut - drops);
+  expect(sum(movements, ({ isCounted, kind, cents }) => (isCounted ? (kind === 'in' || kind === 'take-back' ? cents : -cents) : 0))).toBe(
+    cashIn - cashOut - drops,
+  );
   expect(sum(cards, ({ cents }) => cents)).toBe(card);
   for (const { day, kiosk, shift, cents } of cards) {
     const isOfRow = (line: Line) => line.at >= day && line.at < day + DAY_MS && line.kiosk === kiosk && line.drawer.number === (shift ?? 0);
@@ -416,6 +421,27 @@ async function checkStatement(evening: Evening, reports: Reports, query: ReportQ
     expect(shifts.find(({ shift }) => shift === drawer.number)!.checkList.map(({ sale, isMissing = false }) => [sale, isMissing])).toEqual(
       evening.listChecks(drawer).map((sale) => [sale.id, sale.check !== 'in the drawer']),
     );
+
+  for (const { sale: id, fate } of referenced.filter(({ kind }) => kind === 'check')) {
+    const { check, drawer } = evening.sales.find((sale) => sale.id === id)!;
+    const counted = check === 'in the drawer' ? 'tickedOff' : 'missing';
+    expect(fate, id).toBe(
+      check === 'handed back' ? 'handedBack' : drawer.number === 0 ? 'noDrawer' : drawer.miscount === null ? 'inDrawer' : counted,
+    );
+  }
+  // A shortage counts for the clerk who opened the shift. Whoever took a missing check or a bag is named beside it.
+  const text = createReportText(CATALOGUES.en, evening.shop.venueSettings!, query, reports);
+  const tables = listDrawerTables(report, undefined, text);
+  const readNotes = (title: 'perShift' | 'perClerk', row: unknown) =>
+    tables.find((table) => table.title === text.messages.reports.drawerFigures[title])!.notes!(row).join();
+  for (const drawer of drawers) {
+    const row = shifts.find(({ shift }) => shift === drawer.number)!;
+    const names = evening.listChecks(drawer).flatMap(({ check, clerk }) => (check === 'in the drawer' ? [] : `missing, taken by ${clerk}`));
+    for (const name of [...names, ...(drawer.keptBags ? [`taken back by ${THIEF}`] : [])]) {
+      expect(readNotes('perShift', row)).toContain(name);
+      if (row.short > 0) expect(readNotes('perClerk', row)).toContain(name);
+    }
+  }
 
   // A colleague may have edited or cancelled the thief's sale since.
   for (const { way, sale, cents } of evening.thefts.filter(isInPeriod))
@@ -619,6 +645,9 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   expect(taken - givenBack).toBe(revenue);
 }
 
+/** What has happened in each evening that was played. */
+const played = new Map<number, ReadonlySet<string>>();
+
 it.each(sample(SEEDS, { all: 3 }))(
   'reports, exports, Z reports and the audit agree with a tally of what the clerks and guests did: seed %i',
   async (seed) => {
@@ -660,11 +689,13 @@ it.each(sample(SEEDS, { all: 3 }))(
       await checkDrawers(evening, reports, query);
     await checkShifts(evening, reports);
     await checkSalesAndAudit(evening, reports);
+    played.set(seed, evening.happenings);
   },
 );
 
 slowIt('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {
+    if (played.has(seed)) return [...played.get(seed)!];
     const evening = new Evening(new Random(seed), 'USD');
     for (let step = 0; step < STEP_COUNT; step += 1) evening.step();
     for (let day = 0; day < LATER_DAY_COUNT; day += 1) evening.workLaterDay();
@@ -676,7 +707,7 @@ slowIt('the evenings have everything that moves money or tickets', () => {
     package renamed, package refunded, package refunded in part, package cancelled,
     prices edited, prices edited during an outage, price added again, recount, second recount, refund by the operator,
     sale by the operator, cancellation after closing,
-    theft: undo, theft: refund, theft: cancellation, theft: edit, theft: float, theft: payOut, theft: drop, shift drop,
+    theft: undo, theft: refund, theft: cancellation, theft: edit, theft: float, theft: payOut, theft: drop, shift drop, theft: drop taken back,
     theft: check, theft: invoice, theft: check edited to card, check missing, check found, check handed back, check owed, invoice owed,
     taken back: undo, taken back: late, taken back: by a colleague, taken back: elsewhere, taken back: with a reason`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);

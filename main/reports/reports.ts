@@ -7,6 +7,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { HOUR_MS, SYSTEM_CLERK } from '../../shared/constants';
 import { toDateInput } from '../../shared/domain/day';
 import type { Attendance } from '../../shared/domain/gate/attendance';
+import { isPaper } from '../../shared/domain/money/paymentKinds';
 import type { ShiftReport, ShiftView } from '../../shared/domain/money/shifts';
 import { usesCard } from '../../shared/domain/money/takings';
 import { CATALOGUES } from '../../shared/i18n';
@@ -168,7 +169,7 @@ export class Reports {
     const { reversals, sales } = this.deps.shop();
     const recent = reversals.unpaid.filter(({ kiosk, at }) => kiosk !== self && at > this.deps.now() - HOUR_MS);
     // A check is handed back to a customer who has returned the tickets.
-    const unpaid = recent.map(({ sale }) => sales.read(sale)).filter(({ payment }) => payment.kind !== 'check');
+    const unpaid = recent.map(({ sale }) => sales.read(sale)).filter(({ payment }) => !isPaper(payment));
     return [...new Set(unpaid.map(formatSaleId))];
   }
 

@@ -143,7 +143,7 @@ function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
       retire: listIds('known', 'left_behind'),
       event: ['create', 'open', 'close', 'postpone', 'revalidate', 'cancel', 'change', ...eventIds],
       clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
-      shift: ['open', 'close', 'in', 'out', 'drop'],
+      shift: ['open', 'close', 'in', 'out', 'drop', 'take-back'],
     },
     // `--watch` works only in the command-line client.
     options: { ...COMMAND_OPTIONS, status: [], trace: ['--json'] },

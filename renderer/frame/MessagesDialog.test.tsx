@@ -76,7 +76,7 @@ it.each<[ActionState, RegExp, CommandView, Response | null, string | undefined, 
   ['not_cancelled', /^Not cancelled .* pay nothing back/, BUY, SOLD, 'bad', []],
   ['done', /^Sold · 2 × .* \$24.00 Cash · Change.* \$26.00$/, BUY, SOLD, undefined, ['Print', 'OK']],
   ['done', /^Done .* Give back in cash \$5.00 and \$7.00 at the card terminal$/, VOID, makeRefund(500, 700), undefined, ['OK']],
-  ['done', /^Done .* Nothing to give back/, { ...VOID, reason: 'Payment failed' }, makeRefund(0, 700), undefined, ['OK']],
+  ['done', /^Done .* Nothing to give back/, { ...VOID, unpaid: true }, makeRefund(0, 0), undefined, ['OK']],
   ['done', /^Done .* Checked in · Student: check ID$/, ADMIT, makeAdmission({ check: 'Student' }), undefined, ['OK']],
   ['refused', /^Not done .* Refused as already_void$/, VOID, makeRefusal('void', 'already_void'), 'bad', ['OK']],
 ])('shows an action in the state %s as %s', async (state, text, command, response, tone, buttons) => {

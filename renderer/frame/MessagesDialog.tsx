@@ -7,21 +7,19 @@ import { findName, formatSale } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/events/event.format';
-import type { VoidResponse } from '../../shared/commands/sales/void.format';
 import { nameListsLacking } from '../../shared/domain/gate/listEvents';
-import { computeRefund, usesCard } from '../../shared/domain/money/takings';
+import { usesCard } from '../../shared/domain/money/takings';
 import { describeAdmission, describeIdCheck } from '../../shared/i18n/checkInText';
 import { getSiteTime } from '../api/clock';
-import { routeQuery, usePrintQueue, useQuery, useSaleView, useView } from '../api/queries';
+import { routeQuery, usePrintQueue, useQuery, useSaleView } from '../api/queries';
 import { ClearAll } from '../features/actions/ClearAll';
 import { acknowledge, getCheckingText, isUnableToSubmit, useAction, useDelayedActions } from '../features/actions/useAction';
-import { describeRefund } from '../features/cash/LargeAmount';
+import { describeFailure, describeRefund } from '../features/cash/LargeAmount';
 import { OpenDrawer } from '../features/cash/OpenDrawer';
 import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
 import { listAskedJobs } from '../features/print-jobs/printStage';
 import { UnprintedRow } from '../features/print-jobs/UnprintedRow';
 import { CancelDialog } from '../features/sold-tickets/CancelDialog';
-import { describeFailedPayment, findRefundDue } from '../features/sold-tickets/refundDue';
 import { nameOutcome } from '../features/sold-tickets/saleStatus';
 import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
 import { isOffline } from '../features/stock/offline';
@@ -187,21 +185,6 @@ function ActionRow({
   );
 }
 
-function LateRefund({ response, reason, currency }: { response: VoidResponse; reason: string | undefined; currency: string }) {
-  const [sale, actions, view] = [useSaleView(response.sale), useDelayedActions(), useView(({ site, session }) => ({ site, session }))];
-  if (!sale) return null;
-  if (!response.unpaid) return <strong>{describeRefund(findRefundDue(sale, response.refund, reason, actions), currency).join(' ')}</strong>;
-  // The response to a failed payment has no amounts.
-  const before = sale.reversals.reduce((left, { slot, total }) => left - (slot < response.slot ? total : 0), sale.total);
-  const { owed, advice } = describeFailedPayment(
-    sale,
-    computeRefund(sale.payment, before, before - response.total, currency),
-    actions,
-    view,
-  );
-  return <strong>{[...describeRefund(owed, currency), advice].filter(Boolean).join(' ')}</strong>;
-}
-
 function describePaid({ total, payment }: Pick<SaleView, 'total' | 'payment'>, currency: string): string {
   const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
   return `${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
@@ -232,7 +215,7 @@ function describeOutcome({ command, response, state, card, quote }: ActionView, 
     case 'payment':
       return describePaid(response, currency);
     case 'void':
-      return <LateRefund response={response} reason={command.op === 'void' ? command.reason : undefined} currency={currency} />;
+      return <strong>{[...describeRefund(response.refund, currency), ...describeFailure(response, currency)].join(' ')}</strong>;
     case 'replace':
       return response.notQueued ? messages.replacing.notQueued : messages.replacing.queued;
     case 'admit':

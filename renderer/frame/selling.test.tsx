@@ -469,6 +469,7 @@ describe('the result', () => {
 
   it('follows the printer, and after Undo names what to give back', async () => {
     await open();
+    kiosk.answer({ sale: makeSale({ items: [makeSaleItem({ tickets: [1] })] }) });
     await tap(ADULT, '$20.00 received', sellButton());
     await respond();
     for (const [job, text] of [
@@ -488,7 +489,11 @@ describe('the result', () => {
     await press('{Enter}');
     expect(kiosk.calls('execute')).toHaveLength(1);
     await tap('Undo sale …', 'Undo the sale');
-    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'void', sale: '4.1', undo: true, expects: { cash: 1_200, card: 0 } });
+    const undo = { op: 'void', id: expect.any(String), sale: '4.1', expects: { cash: 1_200, card: 0 } };
+    expect(kiosk.calls('execute')[1]).toEqual({ ...undo, undo: true });
+    // The minute has ended while the question was open. No other dialog follows.
+    await respond(makeRefusal('too_late', { op: 'void' }));
+    expect(kiosk.calls('execute')[2]).toEqual({ ...undo, restoresHold: true, reason: 'Undone after the first minute' });
     await respond({
       ok: true,
       op: 'void',

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { isReferencedKind } from '../../shared/domain/money/bankChecks';
 import type { Payment } from '../../shared/domain/money/payment';
+import { isAllCash, toRequestedPayment } from '../../shared/domain/money/paymentKinds';
 import { namePayment } from '../../shared/i18n/checkText';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
@@ -13,13 +13,13 @@ import { DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
 
-export function toPaymentForm({ payment: { kind, given, reference } }: SaleView): { payment: Payment } {
-  if (isReferencedKind(kind)) return { payment: { kind, reference: reference! } };
-  return { payment: kind === 'split' ? { kind, cash: given } : { kind } };
+export function toPaymentForm({ payment }: SaleView): { payment: Payment } {
+  // The form does not ask how much cash was handed over.
+  return { payment: isAllCash(payment) ? { kind: 'cash' } : toRequestedPayment(payment) };
 }
 
 export function toPaymentRequest({ sale, total }: SaleView, { payment }: { payment?: Payment }): Draft<'payment'> {
-  const isComplete = payment && (payment.kind !== 'split' || (payment.cash > 0 && payment.cash < total));
+  const isComplete = payment && (!('cash' in payment) || (payment.cash > 0 && payment.cash < total));
   const lacksReference = payment && 'reference' in payment && payment.reference === '';
   return isComplete && !lacksReference ? { op: 'payment', sale, payment } : 'incomplete';
 }
@@ -29,7 +29,7 @@ export function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; 
   const [cash, setCash] = useState<number | null>();
   const { currency } = view.site;
   const showPayment = (payment: Payment) =>
-    payment.kind === 'split'
+    'cash' in payment
       ? messages.payment.parts(formatMoney(payment.cash, currency), formatMoney(sale.total - payment.cash, currency))
       : namePayment(payment, messages);
   const [isReferencing, setReferencing] = useState(false);

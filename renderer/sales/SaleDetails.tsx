@@ -4,7 +4,8 @@ import { findName, formatCount, groupByEvent } from '../../shared/api/orderText'
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { findPackageName, groupByPackage } from '../../shared/domain/events/packages';
-import { isReferencedKind } from '../../shared/domain/money/bankChecks';
+import { listPaybacks, type Payback } from '../../shared/domain/money/payback';
+import { isPartlyCash } from '../../shared/domain/money/paymentKinds';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales/sales';
 import { awaitsPickUp } from '../../shared/domain/sales/willCall';
 import { namePayment } from '../../shared/i18n/checkText';
@@ -78,8 +79,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           className="details-payment"
           title={joinFacts(sale.total > 0 && money(sale.total), namePayment(payment, messages))}
           detail={joinFacts(
-            payment.kind === 'split' && messages.payment.parts(money(payment.given), money(sale.total - payment.given)),
-            ...(payment.kind === 'cash' && payment.change > 0
+            isPartlyCash(payment) && messages.payment.parts(money(payment.given), money(sale.total - payment.given)),
+            ...(payment.change > 0
               ? [messages.payment.givenAmount(money(payment.given)), messages.sales.change(money(payment.change))]
               : []),
             payment.rounding !== 0 && `${messages.shift.rounding} ${money(payment.rounding)}`,
@@ -137,10 +138,11 @@ function nameReversals({ status }: SaleView, reversals: SaleView['reversals']): 
   return nameOutcome({ status: status === 'cancelled' ? status : 'void', reversals });
 }
 
-/** Says how a refund of a check or an invoice has gone back. */
-function nameSettlement({ payment, status }: SaleView, { isHandedBack, unpaid, total }: SaleView['reversals'][number]): string | false {
-  if (isHandedBack) return messages.checks.handedBack;
-  return isReferencedKind(payment.kind) && status !== 'cancelled' && !unpaid && total > 0 && messages.checks.owed;
+/** Says how a refund has gone back, if the payment does not. */
+function nameSettlement({ back, marks, noLongerOwed }: Payback, money: (cents: number) => string): string | false {
+  if (noLongerOwed > 0) return `${messages.checks.noLongerOwed}: ${money(noLongerOwed)}`;
+  if (marks.cashTaken) return `${messages.paper.refund.cash}: ${money(back.cash)}`;
+  return back.check ? messages.checks.handedBack : back.owed !== undefined && messages.checks.owed;
 }
 
 function formatStamp({ at, clerk, kiosk }: AuditStamp, { site, session }: KioskView): string {
@@ -151,6 +153,7 @@ function formatStamp({ at, clerk, kiosk }: AuditStamp, { site, session }: KioskV
 function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refunded: number }) {
   const { reversals, replacements = [], corrections = [] } = sale;
   const money = (cents: number) => formatMoney(cents, view.site.currency);
+  const paybacks = listPaybacks(sale, view.site.currency);
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const formatApprover = (id: string | null | undefined) => id && messages.shift.approvedBy(clerkName(id));
   const packages = groupByPackage(sale).packages.map(
@@ -169,13 +172,13 @@ function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refun
         value={money(sale.total)}
       />
       {sale.comp && <ListRow title={messages.comps.for(sale.comp.guest)} detail={formatApprover(sale.comp.approver ?? sale.clerk)} />}
-      {reversals.map((reversal) => (
+      {reversals.map((reversal, index) => (
         <ListRow
           key={reversal.slot}
           title={`${nameReversals(sale, [reversal])}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
           detail={joinFacts(
             nameEvents(reversal.items),
-            nameSettlement(sale, reversal),
+            sale.status !== 'cancelled' && nameSettlement(paybacks[index]!, money),
             reversal.reason ?? (reversal.unpaid && messages.voiding.reasons.payment),
             formatStamp(reversal, view),
             formatApprover(reversal.approver),

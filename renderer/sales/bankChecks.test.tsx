@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Toast } from '../features/feedback/Toast';
 import { VoidDialog } from '../features/sold-tickets/VoidDialog';
-import { APPLIED, fill, kiosk, makeSale, makeSaleItem, makeView, render, tap, textOf, texts } from '../testing';
+import { APPLIED, fill, kiosk, makeRefundFacts, makeSale, makeSaleItem, makeView, render, tap, textOf, texts } from '../testing';
 import { CorrectPaymentDialog } from './CorrectPaymentDialog';
 
 const makePaidSale = (kind: 'check' | 'invoice') =>
@@ -17,14 +17,16 @@ it.each([
   ['check', true, 'Owed by the business office $24.00 Pay nothing from the drawer.'],
   ['invoice', false, 'Owed by the business office $24.00 Pay nothing from the drawer.'],
 ] as const)('the refund of a whole %s promises no cash (shift closed: %s)', async (kind, isShiftClosed, expected) => {
-  await render(<VoidDialog sale={makePaidSale(kind)} view={makeView()} isUndo onClose={() => {}} />, { isShiftClosed });
+  await render(<VoidDialog sale={makePaidSale(kind)} view={makeView()} event="match" onClose={() => {}} />, {
+    refundFacts: makeRefundFacts({ isShiftOpen: !isShiftClosed }),
+  });
   expect(textOf()).toContain(expected);
 });
 
 it('says to keep the check if its shift was closed just before the refund', async () => {
   const execute = { ...APPLIED, op: 'void', refund: { cash: 0, card: 0, rounding: 0, owed: 2_400 } } as never;
-  const dialog = <VoidDialog key="a" sale={makePaidSale('check')} view={makeView()} isUndo reason="Ill" onClose={() => {}} />;
-  await render([dialog, <Toast key="b" />], { isShiftClosed: false, execute });
+  const dialog = <VoidDialog key="a" sale={makePaidSale('check')} view={makeView()} event="match" reason="Ill" onClose={() => {}} />;
+  await render([dialog, <Toast key="b" />], { execute });
   await tap(/^Refund/);
   expect(texts('[data-testid=toast]', document.body).join()).toContain('Owed by the business office $24.00');
 });

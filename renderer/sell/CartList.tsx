@@ -2,6 +2,7 @@ import { Bookmark, X } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { CartLine } from '../../shared/api/checkout';
 import { findLineNames, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
+import { findCashPart } from '../../shared/domain/money/paymentKinds';
 import { isOffline } from '../features/stock/offline';
 import { describeContents, describeLateness, describeObstacle } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';
@@ -18,7 +19,6 @@ import { type Checkout, findHold, findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
 import { OtherPaymentButton } from './OtherPayment';
-import { findCashPart } from './tender';
 import { useSelectionInView } from './useSelectionInView';
 
 /** A cart that overflows by no more than its padding hides nothing. */

@@ -6,7 +6,8 @@ import { describeOrder } from '../../shared/api/commandText';
 import { findName, formatCount, formatOrder, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
 import { isInProgress, type PrintQueueView } from '../../shared/api/printing';
 import { groupBy } from '../../shared/domain/groupBy';
-import { computeRefund, computeTakings, toPaidBack, usesCard } from '../../shared/domain/money/takings';
+import { findCashPart, isPartlyCash } from '../../shared/domain/money/paymentKinds';
+import { computeTakings, usesCard } from '../../shared/domain/money/takings';
 import type { SoldItem } from '../../shared/domain/sales/sales';
 import { namePayment } from '../../shared/i18n/checkText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
@@ -31,7 +32,6 @@ import { type Checkout, findAskedCard, findSelected, isEmpty } from './checkout/
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
 import type { CompletedSale, Pending, SaleState, Sold } from './saleState';
-import { findCashPart } from './tender';
 
 interface ResultPanelProps {
   readonly school: string;
@@ -117,16 +117,15 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
         </>
       );
     case 'undone': {
-      const { payment, total } = state.sold;
-      const refund = toPaidBack(computeRefund(payment, total, 0, currency), true);
+      const { sold, refund } = state;
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.undone}>
-            {state.isOwn && total > 0 && <RefundDue refund={refund} currency={currency} />}
+            {refund && sold.total > 0 && <RefundDue refund={refund} currency={currency} />}
           </ResultHeading>
-          {state.isOwn && usesCard(payment) && <p>{messages.payment.onlyIfCharged}</p>}
+          {refund && refund.card > 0 && <p>{messages.payment.onlyIfCharged}</p>}
           <p>{messages.result.undoneText}</p>
-          <p className="result-id">{messages.result.sale(state.sold.sale)}</p>
+          <p className="result-id">{messages.result.sale(sold.sale)}</p>
         </>
       );
     }
@@ -206,7 +205,7 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
       ? state.events.some(({ id, remaining }) => remaining === 0 && sold.items.some(({ event }) => event === id))
       : state.view.connection === 'cut_off',
   );
-  const { change, kind } = sold.payment;
+  const { change } = sold.payment;
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
   return (
     <>
@@ -215,12 +214,10 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
         <p className="result-paid numeric">
           {messages.common.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
           <span>
-            {kind === 'cash' && change > 0
-              ? messages.payment.givenAmount(formatMoney(cash + change, currency))
-              : namePayment(sold.payment, messages)}
+            {change > 0 ? messages.payment.givenAmount(formatMoney(cash + change, currency)) : namePayment(sold.payment, messages)}
           </span>
         </p>
-        {kind === 'split' && card > 0 && (
+        {isPartlyCash(sold.payment) && card > 0 && (
           <p className="bold">{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>
         )}
         {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}

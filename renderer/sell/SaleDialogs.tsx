@@ -6,6 +6,7 @@ import type { EventState } from '../../shared/domain/events/events';
 import { isReferencedKind } from '../../shared/domain/money/bankChecks';
 import { roundToCoins } from '../../shared/domain/money/money';
 import type { Payment } from '../../shared/domain/money/payment';
+import { findCashPart } from '../../shared/domain/money/paymentKinds';
 import { supports } from '../../shared/domain/site/features';
 import { call, send } from '../api/call';
 import { queryClient, useSaleView, useWholeView } from '../api/queries';
@@ -27,7 +28,7 @@ import { type CardSale, findAskedCard } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { CashButtons, CashDialog } from './PaymentPanel';
 import { toCompletedSale } from './saleState';
-import { findCashPart, type Tender, toPayment } from './tender';
+import { type Tender, toPayment } from './tender';
 
 /** The dialogs of a sale that appear on any screen: a manager's approval of comps or an invoice, and the question of a card sale. */
 export function SaleDialogs() {

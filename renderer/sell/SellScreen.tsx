@@ -1,30 +1,22 @@
-import { useState } from 'react';
-import type { Amounts } from '../../shared/api/actions';
-import { computeRefund, toPaidBack } from '../../shared/domain/money/takings';
-import { supports } from '../../shared/domain/site/features';
-import { useSaleView, useView, useWholeView } from '../api/queries';
-import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { newRequestId, useAction } from '../features/actions/useAction';
-import { RefundDue, showRefundToast } from '../features/cash/LargeAmount';
 import { toast } from '../features/feedback/Toast';
-import { VoidDialog } from '../features/sold-tickets/VoidDialog';
 import { useScanUndo } from '../input/useScan';
 import { messages } from '../messages';
-import { DialogActions, isDialogOpen } from '../ui/Dialog';
+import { isDialogOpen } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 import { memo } from '../ui/select';
 import { CartList } from './CartList';
 import { CheckoutPanel } from './CheckoutPanel';
 import { showsCart } from './checkout/state';
-import { dispatch, showsResult, useCheckout } from './checkout/store';
+import { dispatch, useCheckout } from './checkout/store';
 import { EventList } from './EventList';
 import { useSchool } from './EventName';
 import { PriceList } from './PriceList';
 import { QuantityRow } from './QuantityRow';
 import { Questions } from './Questions';
 import { ResultPanel } from './ResultPanel';
-import type { CompletedSale } from './saleState';
+import { UndoSale } from './UndoSale';
 
 interface SellScreenProps {
   readonly onNavigate: (screen: 'events') => void;
@@ -76,69 +68,20 @@ function onKey(event: KeyboardEvent): void {
   } else if (key !== 'Escape' || !event.repeat) dispatch({ type: 'key', key });
 }
 
-/** Shows the cart or the last sale. Cancelling and undoing that sale are ordinary actions, which go on while the next cart is filled. */
+/** Shows the cart or the last sale. Cancelling that sale is an ordinary action, which goes on while the next cart is filled. */
 function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
-  const [isCart, currency] = useCheckout((state) => [showsCart(state), state.view.site.currency] as const);
-  const undo = useCheckout(({ question, sale }) => question?.kind === 'undo' && sale.kind === 'sold' && sale.sold);
+  const isCart = useCheckout(showsCart);
   const school = useSchool();
-  const [cancel, refund] = [useAction(), useAction()];
-  /** The sale whose undo needs a reason or a manager. */
-  const [saleToRefund, setSaleToRefund] = useState<string | null>(null);
+  const cancel = useAction();
   const onCancel = async (target: string) => {
     const response = await cancel.run({ op: 'cancel', target });
     if (response?.ok === false) toast(refusalError(response));
   };
-  const onUndo = async (sale: string, expects: Amounts) => {
-    closeQuestion();
-    const response = await refund.run({ op: 'void', sale, undo: true, expects });
-    if (response?.ok === false && response.reason !== 'already_void') setSaleToRefund(sale);
-    if (!response?.ok) return;
-    dispatch({ type: 'undone', sale });
-    if (!showsResult(sale)) showRefundToast(response.refund, currency);
-  };
   return (
     <>
       {isCart ? <CartList school={school} /> : <ResultPanel school={school} onPrint={onPrint} onCancel={onCancel} />}
-      {undo && <UndoDialog sold={undo} currency={currency} onUndo={onUndo} />}
-      {cancel.approval || refund.dialog}
-      {saleToRefund !== null && <Refund id={saleToRefund} onClose={() => setSaleToRefund(null)} />}
+      <UndoSale />
+      {cancel.approval}
     </>
   );
-}
-
-const closeQuestion = () => dispatch({ type: 'close_question' });
-
-function UndoDialog({
-  sold,
-  currency,
-  onUndo,
-}: {
-  sold: CompletedSale;
-  currency: string;
-  onUndo: (sale: string, refund: Amounts) => void;
-}) {
-  const refund = toPaidBack(computeRefund(sold.payment, sold.total, 0, currency), true);
-  const { cash, card } = refund;
-  const isUsed = useSaleView(sold.sale, ({ items }) => items.some(({ states }) => states.includes('used')));
-  const heldFor = useSaleView(sold.sale)?.heldFor;
-  const restoresHold = useView(({ update }) => supports(update, 'reversals')) && heldFor !== undefined;
-  const text = restoresHold ? messages.voiding.backOnHold(heldFor) : messages.voiding.text;
-  return (
-    <OnlineDialog title={messages.result.undoTitle(sold.sale)} className="question" onClose={closeQuestion}>
-      <RefundDue refund={refund} currency={currency} isPlanned />
-      {isUsed ? <p className="dialog-warning">{messages.result.undoUsed}</p> : <p>{text}</p>}
-      <DialogActions
-        focusClose
-        close={messages.voiding.keep}
-        confirm={messages.result.confirmUndo}
-        danger
-        onConfirm={() => onUndo(sold.sale, { cash, card })}
-      />
-    </OnlineDialog>
-  );
-}
-
-function Refund({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
-  const [sale, view] = [useSaleView(id), useWholeView()];
-  return sale && <VoidDialog sale={sale} view={view} isUndo onClose={onClose} />;
 }

@@ -4,6 +4,7 @@ import type { KioskSummary, SaleView } from '../../shared/api/service';
 import { listUnprintedTickets } from '../../shared/api/unprinted';
 import type { KioskId } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
+import type { Refund } from '../../shared/domain/money/takings';
 import { getReplicationState } from '../features/cluster/AgreementDots';
 import { listValidItems } from '../features/sold-tickets/TicketChoice';
 
@@ -44,8 +45,8 @@ export type SaleState =
   | Sold
   /** The log confirms that the sale did not go through and never will. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
-  /** The last sale has been refunded. With `isOwn`, this clerk has undone it, and must return the money. */
-  | { readonly kind: 'undone'; readonly sold: CompletedSale; readonly isOwn?: true }
+  /** The last sale has been refunded. With `refund`, this clerk has undone it, and must return that. */
+  | { readonly kind: 'undone'; readonly sold: CompletedSale; readonly refund?: Refund }
   /** The order of a `returned` sale is back in the cart. That of a `refused` one is offered, and nothing is sold until the clerk answers. */
   | { readonly kind: 'refused' | 'returned'; readonly refusal: Refusal; readonly pending: PendingSale };
 

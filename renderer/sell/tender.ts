@@ -1,6 +1,6 @@
 import type { CheckoutState } from '../../shared/api/checkout';
 import { getCentsPerCurrencyUnit } from '../../shared/domain/money/money';
-import type { Payment, PaymentDetails } from '../../shared/domain/money/payment';
+import type { Payment } from '../../shared/domain/money/payment';
 import { findDenominations } from '../features/cash/denominations';
 
 /** The selected payment. For cash, `given: null` means the exact amount. For a card, `cash` is the part that is paid in cash. */
@@ -71,9 +71,4 @@ export function suggestCashAmounts(total: number, currency: string, limit: numbe
     .map((note) => Math.ceil(total / note) * note)
     .filter((sum) => sum > total);
   return [...new Set(amounts)].sort((a, b) => a - b).slice(0, limit);
-}
-
-/** Returns the cents in cash of a split payment, which the clerk may have taken before the card is tried. It is 0 for other payments. */
-export function findCashPart(payment: Payment | PaymentDetails): number {
-  return payment.kind !== 'split' ? 0 : 'cash' in payment ? payment.cash : payment.given;
 }

@@ -1,5 +1,5 @@
-import { useState } from 'react';
-import type { DrawerCheck } from '../../shared/domain/money/bankChecks';
+import { Fragment, useState } from 'react';
+import { type DrawerCheck, groupChecks } from '../../shared/domain/money/bankChecks';
 import { FormDialog } from '../features/actions/FormDialog';
 import { messages } from '../messages';
 import { Checkbox, FieldGroup } from '../ui/fields';
@@ -46,13 +46,20 @@ export function CheckDialog({ ticks, title, currency, onClose }: CheckDialogProp
       }
     >
       <FieldGroup className="stack" label={texts.tickOff}>
-        {checks.map(({ sale, reference, cents }) => (
-          <Checkbox
-            key={sale}
-            label={joinFacts(texts.named.check(reference), formatMoney(cents, currency), messages.result.sale(sale))}
-            checked={ticked.includes(sale)}
-            onChecked={(isThere) => ticks.tick(sale, isThere)}
-          />
+        {groupChecks(checks).map(({ reference, sales, cents: sum }) => (
+          <Fragment key={reference}>
+            {sales.length > 1 && (
+              <p className="semibold">{joinFacts(texts.together(reference, sales.length), formatMoney(sum, currency))}</p>
+            )}
+            {sales.map(({ sale, cents }) => (
+              <Checkbox
+                key={sale}
+                label={joinFacts(texts.named.check(reference), formatMoney(cents, currency), messages.result.sale(sale))}
+                checked={ticked.includes(sale)}
+                onChecked={(isThere) => ticks.tick(sale, isThere)}
+              />
+            ))}
+          </Fragment>
         ))}
       </FieldGroup>
     </FormDialog>

@@ -39,11 +39,14 @@ export function ShiftPaper({ shift, view, title, warnings }: ShiftPaperProps) {
     <Table title={heading} columns={[messages.reports.amount]} rows={lines.map(toRow)} hint={hint} />
   );
   const renderList = ({ title: heading, entries, result }: EntryList) => {
-    const rows = entries.map(({ text, kind, cents, at, clerk, approver }) => [
-      <Noted key="name" notes={[kind ?? false, time(at), name(clerk), approver !== null && texts.approvedBy(name(approver))]}>
-        {text}
-      </Noted>,
-      money(cents),
+    const rows = entries.flatMap(({ text, kind, cents, at, clerk, approver, subtotal }) => [
+      [
+        <Noted key="name" notes={[kind ?? false, time(at), name(clerk), approver !== null && texts.approvedBy(name(approver))]}>
+          {text}
+        </Noted>,
+        money(cents),
+      ],
+      ...(subtotal ? [toRow({ ...subtotal, isTotal: true })] : []),
     ]);
     const sum = result && rows.length > 0 ? [toRow({ ...result, isTotal: true })] : [];
     return <Table title={heading} columns={[messages.reports.amount]} rows={[...rows, ...sum]} />;

@@ -1,12 +1,13 @@
 import { useQueries } from '@tanstack/react-query';
 import { Calculator, EyeOff, Pencil, Printer } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { listUnsettledSales } from '../../shared/api/actions';
 import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { BlindShiftReport, ShiftReport as Report } from '../../shared/domain/money/shifts';
+import { supports } from '../../shared/domain/site/features';
 import {
   compareWithLastCount,
   type EntryList,
@@ -31,11 +32,12 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';
 import { formatDate, formatMoney, formatShortDateTime, joinFacts } from '../ui/format';
-import { List, ListRow } from '../ui/List';
+import { List, ListRow, RowButton } from '../ui/List';
 import { Section, StatusLine } from '../ui/layout';
 import { Table, Tiles } from '../ui/Table';
 import { RecountDialog } from './RecountDialog';
 import { SalesTable, ShiftPaper } from './ShiftPaper';
+import { TakeBackDialog } from './TakeBackDialog';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
@@ -160,30 +162,40 @@ function ShiftFigures({ shift, currency, recounts }: { shift: Report; currency: 
 }
 
 /** Shows each entry of a list with its time, clerk and approver. */
-function Entries({ list: { title, entries, result }, shift, view: { site, session } }: ShiftReportProps & { list: EntryList }) {
+function Entries({ list: { title, entries, result }, shift, view }: ShiftReportProps & { list: EntryList }) {
+  const { site, session } = view;
+  const [takingBack, setTakingBack] = useState<{ drop: string; cents: number } | null>(null);
+  const mayTakeBack = shift.closed === null && supports(view.update, 'dropsTakenBack');
   if (entries.length === 0) return null;
   return (
     <Section title={title}>
+      {takingBack && <TakeBackDialog {...takingBack} shift={shift.shift} currency={site.currency} onClose={() => setTakingBack(null)} />}
       <List>
-        {entries.map(({ kind, cents, text, at, clerk, approver, requestId }, index) => (
-          <ListRow
-            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
-            key={index}
-            title={text}
-            detail={
-              <>
-                {kind && `${kind} · `}
-                {formatShortDateTime(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
-                {approver !== null && `, ${messages.shift.approvedBy(findName(session.clerks, approver))}`}
-              </>
-            }
-            value={formatMoney(cents, site.currency)}
-            action={
-              requestId === undefined
-                ? undefined
-                : { label: messages.safeDrop.printSlip, onClick: () => printDropSlip(shift.shift, requestId) }
-            }
-          />
+        {entries.map(({ kind, cents, text, at, clerk, approver, requestId, isInSafe, subtotal }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: entries are only appended, and two of them can be equal
+          <Fragment key={index}>
+            <ListRow
+              title={text}
+              detail={
+                <>
+                  {kind && `${kind} · `}
+                  {formatShortDateTime(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
+                  {approver !== null && `, ${messages.shift.approvedBy(findName(session.clerks, approver))}`}
+                </>
+              }
+              value={formatMoney(cents, site.currency)}
+              action={
+                requestId === undefined
+                  ? undefined
+                  : { label: messages.safeDrop.printSlip, onClick: () => printDropSlip(shift.shift, requestId) }
+              }
+            >
+              {mayTakeBack && isInSafe && (
+                <RowButton label={messages.safeDrop.takeBack.open} onClick={() => setTakingBack({ drop: requestId!, cents: -cents })} />
+              )}
+            </ListRow>
+            {subtotal && <ListRow tone="quiet" title={subtotal.label} value={formatMoney(subtotal.cents, site.currency)} />}
+          </Fragment>
         ))}
         {result && (
           <ListRow

@@ -65,6 +65,16 @@ describe('a safe drop', () => {
     await tap('Print the slip');
     expect(kiosk.calls('printDropSlip')).toEqual([{ shift: 3, drop: 'bag' }]);
   });
+
+  it('is taken back after a question, once, and that prints a slip too', async () => {
+    const drop = { kind: 'drop', cents: 500, reason: '', requestId: 'a', at: 0, clerk: 'ann', approver: null } as const;
+    const movements = [drop, { ...drop, kind: 'take-back', requestId: 'x', drop: 'a' } as const, { ...drop, requestId: 'b', cents: 700 }];
+    await open(makeShift({ movements }));
+    expect(texts('.list-row-main[aria-expanded]')).toEqual([expect.stringContaining('-$7.00')]);
+    await tap(/^Safe drop .*7\.00/, 'Take back …', 'Take it back');
+    expect(sent()).toEqual([{ kind: 'take-back', shift: 3, drop: 'b', cents: 700 }]);
+    expect(kiosk.calls('printDropSlip')).toEqual([{ shift: 3, drop: DONE.requestId }]);
+  });
 });
 
 describe('the drawer', () => {

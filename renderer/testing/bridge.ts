@@ -4,7 +4,7 @@ import type { Bridge } from '../../shared/api/ipc';
 import { describeError } from '../../shared/i18n/messages';
 import type { Argument, Result, RouteName } from '../api/call';
 import { getCached, subscribeToKiosk } from '../api/queries';
-import { makePrintQueue, makeView } from './fixtures';
+import { makePrintQueue, makeRefundFacts, makeView } from './fixtures';
 
 /** For each route its result, or a function that returns it. A function that throws refuses the call. */
 export type Answers = { [N in RouteName]?: Result<N> | ((argument: Argument<N>) => Result<N> | Promise<Result<N>>) };
@@ -19,6 +19,7 @@ const DEFAULT_ANSWERS: Answers = {
   openSales: { version: 0, unprinted: [], remoteSales: [] },
   actions: NO_ACTIONS,
   acknowledge: NO_ACTIONS,
+  refundFacts: makeRefundFacts(),
   // A dialog calls this as it closes, after its test. Left pending, it would hold up the invitations of all later tests.
   cancelInvitation: () => {},
 };

@@ -1,4 +1,5 @@
 import type { PrintJob, PrintQueueView } from '../../shared/api/printing';
+import type { RefundFacts } from '../../shared/api/refundQuote';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
@@ -168,6 +169,10 @@ export function makeAdmission(fields: Partial<Admission> = {}): Admission {
 
 export function makeRefund(cash: number, card: number): Response {
   return { ...APPLIED, op: 'void', sale: '4.1', items: [], used: [], tickets: [], total: cash + card, refund: { cash, card, rounding: 0 } };
+}
+
+export function makeRefundFacts(fields: Partial<RefundFacts> = {}): RefundFacts {
+  return { commandsVersion: COMMANDS_VERSION, currency: 'USD', isShiftOpen: true, mayUndo: true, paid: null, ...fields };
 }
 
 /** An open shift, in which no two amounts are equal. */

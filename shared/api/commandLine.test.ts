@@ -244,6 +244,8 @@ describe('a correct line', () => {
     ['site --no-ticket-line', { op: 'site', ticketLine: '' }],
     ['site --time-zone Asia/Tokyo --name Town Hall', { op: 'site', timeZone: 'Asia/Tokyo', place: 'Town Hall' }],
     ['shift open 100', { op: 'shift', action: { kind: 'open', float: 10_000 } }],
+    ['shift take-back 100', { op: 'shift', action: { kind: 'take-back', cents: 10_000 } }],
+    ['void 12-1 --payment-failed --cash-taken', { op: 'void', sale: '12.1', unpaid: true, cashTaken: true }],
     ['shift drop 100', { op: 'shift', action: { kind: 'drop', cents: 10_000 } }],
     ['shift close 350.25 --shift 3', { op: 'shift', action: { kind: 'close', shift: 3, counted: 35_025 } }],
     [

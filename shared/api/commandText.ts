@@ -7,7 +7,7 @@ import type { OfflineSalesReport } from '../commands/reserves/settle.format';
 import { groupByPackage } from '../domain/events/packages';
 import { isReferencedKind } from '../domain/money/bankChecks';
 import type { DrawerCount } from '../domain/money/shifts';
-import { computeTakings, type Refund, toPaidBack } from '../domain/money/takings';
+import { computeTakings, type Refund } from '../domain/money/takings';
 import type { TicketNumbers } from '../domain/reserves/reserves';
 import type { RestoredHold, SoldItem } from '../domain/sales/sales';
 import type { CategorySpec } from '../domain/site/site';
@@ -69,9 +69,14 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       const why = reason ?? (unpaid && voiding.reasons.payment);
       return (undo ? voiding.log.undo(sale) : n === undefined ? texts.refund(sale) : texts.refundPart(n, sale)) + (why ? ` (${why})` : '');
     },
-    formatResult({ items, total, refund, restored }, texts, site, { undo, unpaid }) {
+    formatResult({ items, total, refund, restored }, texts, site, { undo, unpaid, cashTaken }) {
       const { log } = site.messages.voiding;
-      const money = unpaid ? log.unpaid(formatMoney(total, site)) : (undo ? log.undone : texts.refunded)(describeTakings(refund, site));
+      const isPaidBack = !unpaid || (cashTaken === true && refund.cash > 0);
+      const failed = !unpaid ? 0 : total - (refund.cash - refund.rounding);
+      const money = joinParts(
+        (failed > 0 || !isPaidBack) && log.unpaid(formatMoney(failed, site)),
+        isPaidBack && (undo ? log.undone : texts.refunded)(describeTakings(refund, site)),
+      );
       const tickets = groupByEvent(items).map((group) => `${formatItemNumbers(group, texts)} (${eventName(group[0]!.event, site)})`);
       return joinParts(`${money}: ${tickets.join(', ')}`, describeRestored(restored, site));
     },
@@ -285,10 +290,10 @@ export function describePayment({ total, payment }: Pick<ResultView<'payment'>, 
   if (total === 0) return site.messages.payment.kinds.free;
   if (isReferencedKind(payment.kind))
     return `${site.messages.checks.amount[payment.kind](formatMoney(total, site))} (${payment.reference})`;
-  return describeTakings(toPaidBack(computeTakings(payment, total, site.currency)), site);
+  return describeTakings(computeTakings(payment, total, site.currency), site);
 }
 
-function describeTakings({ cash, card, check, owed }: Refund, site: SiteContext): string {
+function describeTakings({ cash, card, check, owed }: Omit<Refund, 'invoice'>, site: SiteContext): string {
   const { commands, payment, checks } = site.messages;
   if (check) return `${formatMoney(check, site)} (${checks.handedBack})`;
   if (owed) return `${formatMoney(owed, site)} (${checks.owed})`;
@@ -515,6 +520,8 @@ function describeShiftAction(action: ShiftAction, texts: Texts, site: SiteContex
       return texts.paidOut(formatMoney(action.cents, site), action.reason);
     case 'drop':
       return site.messages.safeDrop.logged(formatMoney(action.cents, site));
+    case 'take-back':
+      return site.messages.safeDrop.takeBack.logged(formatMoney(action.cents, site));
   }
 }
 

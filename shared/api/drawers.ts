@@ -2,8 +2,8 @@
 import type { KioskId } from '../ballot';
 import type { Command } from '../commands';
 import type { ShiftAction } from '../commands/money/shift.format';
-import type { DrawerCheck, OwedRefund, ReferencedKind, ReferencedSale } from '../domain/money/bankChecks';
-import type { CashMovement, Closing, ShiftHeader } from '../domain/money/shifts';
+import type { DrawerCheck, FollowedSale, OwedRefund, ReferencedKind } from '../domain/money/bankChecks';
+import type { CashMovement, Closing, DropTakenBack, ShiftHeader } from '../domain/money/shifts';
 
 /** What lowers a drawer's expected cash, apart from a pay-out or a safe drop. Each can cover a theft, because the drawer still balances. */
 export const REDUCTION_KINDS = ['undo', 'refund', 'cancellation', 'edit', 'float'] as const;
@@ -45,6 +45,8 @@ export const WAYS_TO_LOWER_CASH = {
   // Less starting cash than the last count is in `DrawersReport.openings`.
   'shift open': [],
   'shift out': ['payOut'],
+  // It raises the expected cash. Whoever keeps the bag makes the drawer short, so reports name them beside that shortage.
+  'shift take-back': [],
   site: [],
   stolen: [],
   update: [],
@@ -133,6 +135,8 @@ export interface Statement {
   readonly lines: Readonly<Record<StatementLine, number>>;
   /** The undos and refunds that the revenue is already less. */
   readonly refundedCents: number;
+  /** The part of those that is of checks which were not handed back, and so have stayed in their drawers. Omitted if it is 0. */
+  readonly refundedChecks?: number;
   /** The period's cash in drawers that are open, or were counted in another period. */
   readonly countedElsewhere: readonly DrawerPart[];
   /** The cash of other periods in the drawers that were counted in this one. */
@@ -152,6 +156,7 @@ export interface DrawerFigures {
   readonly over: number;
   readonly cashIn: number;
   readonly cashOut: number;
+  /** Less those that were taken back. */
   readonly drops: number;
   /** After refunds, and with the sales that were reported or cancelled after closing. */
   readonly card: number;
@@ -165,6 +170,8 @@ export interface ClosedDrawer extends DrawerFigures, ShiftHeader {
   readonly closed: Closing;
   /** Those without `isMissing` add up to `checks`. */
   readonly checkList: readonly DrawerCheck[];
+  /** Omitted if there are none. */
+  readonly takenBack?: readonly DropTakenBack[];
   /** All that its Z report lists, whatever the day. */
   readonly reductions: ReductionSums;
   /** See `ShiftReport.spansRecovery`. */
@@ -208,8 +215,8 @@ export interface DrawersReport {
   /** By day, kiosk and shift. They add up to the statement's line. */
   readonly cards: readonly CardTakings[];
   /** The period's sales by check or on invoice, oldest first, without those that were cancelled. */
-  readonly referenced: readonly ReferencedSale[];
-  /** The period's refunds that the business office owes, oldest first. */
+  readonly referenced: readonly FollowedSale[];
+  /** The period's refunds that the business office owes, and its failed payments that end such a debt, oldest first. */
   readonly owed: readonly OwedRefund[];
 }
 

@@ -174,7 +174,7 @@ export function listSaleChanges({ sale, items, history }: NonNullable<CommandVie
       return [{ ...scan, ...toScan({ manual }) }, ...(leftAt === undefined ? [] : [{ ...scan, ...toScan({ leftAt }) }])];
     }),
   );
-  const refunds = history.reversals.map(({ status, ticketIndexes, reason, unpaid }): HandedInChange => {
+  const refunds = history.reversals.map(({ status, ticketIndexes, reason, unpaid, cashTaken }): HandedInChange => {
     const its = tickets.filter((_, index) => ticketIndexes.includes(index));
     const numbers = groupByEvent(its).map((group) => {
       const ranges = formatTicketRanges(group.map(({ number }) => number));
@@ -186,7 +186,7 @@ export function listSaleChanges({ sale, items, history }: NonNullable<CommandVie
       its.reduce((sum, { price }) => sum + price, 0),
       site,
     );
-    const money = unpaid ? voiding.log.unpaid(amount) : texts.refunded(amount);
+    const money = unpaid ? voiding.log[cashTaken ? 'unpaidButCash' : 'unpaid'](amount) : texts.refunded(amount);
     return { op: 'void', sale, text: `${what}${reason ? ` (${reason})` : ''}: ${money}, ${numbers.join(', ')}` };
   });
   return [...(history.handOver ? [{ op: 'print' as const, sale, text: texts.pickedUp(sale) }] : []), ...scans, ...refunds];

@@ -57,6 +57,7 @@ const FORMS: readonly (readonly [string, string?, string?])[] = [
   ['shift in', '5', '--shift 3 --reason TEXT'],
   ['shift out', '5', '--shift 3 --reason TEXT'],
   ['shift drop', '5', '--shift 3'],
+  ['shift take-back', '5', '--shift 3'],
   ['shifts', '3'],
   ['recount', '170', '--shift 3 --checks none --reason TEXT'],
   ['deposit', '2027-02-06 2027-02-07'],

@@ -211,8 +211,10 @@ export interface SaleView extends SaleExtras {
     readonly reason: string | null;
     /** Set if the seller has undone the sale within its minute. */
     readonly isUndo?: true;
-    /** Set if the payment failed, so that nothing was paid back. */
+    /** Set if the payment failed, so that nothing was paid back, unless `cashTaken` is set. */
     readonly unpaid?: true;
+    /** Set if only the card has failed, and the part in cash was paid back. */
+    readonly cashTaken?: true;
     /** Set if the customer has got the check back. */
     readonly isHandedBack?: true;
     /** The refund in cents. */

@@ -1,6 +1,6 @@
 // Names payments, and lists a shift's checks and invoices. This file must not import schemas, because the page loads it.
 
-import { isReferencedKind, type ReferencedSale } from '../domain/money/bankChecks';
+import { groupChecks, isReferencedKind, type ReferencedSale } from '../domain/money/bankChecks';
 import type { PaymentDetails } from '../domain/money/payment';
 import { type BlindShiftReport, getLatestChecks, type ShiftRefund, type ShiftReport } from '../domain/money/shifts';
 import type { Catalogue } from './catalogue';
@@ -41,6 +41,10 @@ export function listCheckEntries(report: ShiftReport | BlindShiftReport, catalog
   return {
     checks: {
       ...toList(texts.lists.check, report.checks),
+      entries: groupChecks(report.checks).flatMap(({ reference, sales, cents }) => {
+        const subtotal = sales.length > 1 && { subtotal: { label: texts.together(reference, sales.length), cents } };
+        return sales.map((sale) => ({ ...toEntry(sale), ...(sale === sales.at(-1) && subtotal) }));
+      }),
       ...(count && { result: { label: texts.foundChecks, cents: count.foundCents } }),
     },
     invoices: toList(texts.lists.invoice, invoices),

@@ -9,11 +9,14 @@ import {
   type Correction,
   getLatestCount,
   getTotals,
+  isSafeMovement,
+  listDropsInSafe,
   SHIFT_PAYMENT_KINDS,
   type ShiftReport,
   type ShiftView,
   sumSinceClosing,
   type TotalsByPaymentKind,
+  toDrawerChange,
 } from '../domain/money/shifts';
 import { computeTakings } from '../domain/money/takings';
 import { mayBeSellingOffline } from '../readiness/members';
@@ -63,7 +66,12 @@ export interface EntryList {
   readonly entries: readonly (Pick<CashMovement, 'cents' | 'at' | 'clerk' | 'approver'> & {
     text: string;
     kind?: string;
+    /** Set if the entry has a slip. */
     requestId?: string;
+    /** Set for a safe drop that has not been taken back. */
+    isInSafe?: boolean;
+    /** Follows the last of several entries that belong together. */
+    subtotal?: ReportLine;
   })[];
   /** What the entries come to. */
   readonly result?: ReportLine;
@@ -73,6 +81,7 @@ export interface EntryList {
 export function listEntries(report: ShiftReport | BlindShiftReport, catalogue: Catalogue, formatCash: FormatCash) {
   const { shift: texts, payment, result, common, voiding, safeDrop } = catalogue;
   const { closed, corrections, movements } = report;
+  const inSafe = listDropsInSafe(movements);
   const listRefunds = (title: string, areUndos: boolean): EntryList => {
     const refunds = report.totals === null ? [] : report.refunds.filter(({ isUndo }) => isUndo === areUndos);
     const entries = refunds.map((refund) => ({
@@ -96,12 +105,16 @@ export function listEntries(report: ShiftReport | BlindShiftReport, catalogue: C
     movements: {
       title: texts.movements,
       entries: movements.flatMap(({ kind, cents, reason, ...entry }) =>
-        kind === 'drop' ? [] : { ...entry, text: reason, kind: texts[kind], cents: kind === 'in' ? cents : -cents },
+        isSafeMovement(kind) ? [] : { ...entry, text: reason, kind: texts[kind], cents: kind === 'in' ? cents : -cents },
       ),
     },
     drops: {
       title: safeDrop.plural,
-      entries: movements.flatMap(({ kind, cents, ...entry }) => (kind === 'drop' ? { ...entry, text: safeDrop.title, cents: -cents } : [])),
+      entries: movements.flatMap((movement) => {
+        const { kind, ...entry } = movement;
+        const text = kind === 'drop' ? safeDrop.title : safeDrop.takenBack;
+        return isSafeMovement(kind) ? { ...entry, text, cents: toDrawerChange(movement), isInSafe: inSafe.includes(movement) } : [];
+      }),
     },
     ...listCheckEntries(report, catalogue),
     undos: listRefunds(texts.undos, true),
@@ -154,6 +167,7 @@ export function listCancelledCardSales({ cancelledCardSales: { sales, cents } }:
 
 /** Lists the amounts that add up to the expected cash. */
 export function listCashFlow({ float, totals, closed }: ShiftView, { shift: texts, safeDrop, checks }: Catalogue): readonly ReportLine[] {
+  const { drops = 0, dropsBack = 0 } = totals;
   return [
     { label: texts.float, cents: float },
     { label: texts.cashSold, cents: totals.sold.cash.cents },
@@ -162,7 +176,8 @@ export function listCashFlow({ float, totals, closed }: ShiftView, { shift: text
     { label: texts.cashIn, cents: totals.cashIn },
     { label: texts.cashOut, cents: 0 - totals.cashOut },
     ...(closed?.checks?.missingCents ? [{ label: checks.missingChecks, cents: closed.checks.missingCents }] : []),
-    ...(totals.drops === undefined ? [] : [{ label: safeDrop.plural, cents: -totals.drops }]),
+    ...(drops + dropsBack === 0 ? [] : [{ label: safeDrop.plural, cents: -drops - dropsBack }]),
+    ...(dropsBack === 0 ? [] : [{ label: safeDrop.takenBackPlural, cents: dropsBack }]),
   ];
 }
 

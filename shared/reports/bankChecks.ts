@@ -23,7 +23,13 @@ export function defineReferenced({ referenced }: DrawersReport, text: ReportText
   const texts = text.messages.checks.table;
   return defineTable(referenced, {
     title: texts.title,
-    columns: [...listColumns(text), shiftColumn(text, 'note'), sumColumn(text)],
+    columns: [
+      ...listColumns(text),
+      shiftColumn(text, 'note'),
+      sumColumn(text),
+      { label: texts.fate, place: 'below', cell: ({ fate }) => fate && texts.fates[fate], csv: 'status' },
+    ],
+    notes: ({ owed }) => [owed > 0 && texts.refunded(text.money(owed))],
     hint: texts.hint,
     csv: texts.csv.referenced,
   });
@@ -34,6 +40,7 @@ export function defineOwed({ owed }: DrawersReport, text: ReportText) {
   return defineTable(owed, {
     title: checks.owed,
     columns: [...listColumns(text), sumColumn(text)],
+    notes: ({ cents }) => (cents < 0 ? [checks.noLongerOwed, checks.table.askBack] : []),
     hint: checks.table.owedHint,
     csv: checks.table.csv.owed,
   });

@@ -2,6 +2,7 @@
 
 import type { PeriodMovements } from '../api/drawers';
 import type { Deposit } from '../domain/money/deposit';
+import { isSafeMovement, toDrawerChange } from '../domain/money/shifts';
 import { formatId } from '../i18n/ticketText';
 import { defineTable } from './table';
 import { amountColumn, clerkColumn, kioskColumn, type ReportText, shiftColumn, stampColumns } from './text';
@@ -9,7 +10,7 @@ import { amountColumn, clerkColumn, kioskColumn, type ReportText, shiftColumn, s
 const SPARSE_SUM = { isSparse: true, isSummed: true } as const;
 
 export function listDrops(paid: PeriodMovements | undefined): PeriodMovements['movements'] {
-  return paid?.movements.filter(({ kind }) => kind === 'drop') ?? [];
+  return paid?.movements.filter(({ kind }) => isSafeMovement(kind)) ?? [];
 }
 
 export function defineDrops(paid: PeriodMovements | undefined, text: ReportText) {
@@ -20,9 +21,10 @@ export function defineDrops(paid: PeriodMovements | undefined, text: ReportText)
       shiftColumn(text, 'name'),
       kioskColumn(text),
       ...stampColumns(text),
-      amountColumn(deposit.inThis, ({ isCounted, cents }) => (isCounted ? cents : 0), SPARSE_SUM),
-      amountColumn(deposit.inAnother, ({ isCounted, cents }) => (isCounted ? 0 : cents), SPARSE_SUM),
+      amountColumn(deposit.inThis, (row) => (row.isCounted ? -toDrawerChange(row) : 0), SPARSE_SUM),
+      amountColumn(deposit.inAnother, (row) => (row.isCounted ? 0 : -toDrawerChange(row)), SPARSE_SUM),
     ],
+    notes: ({ kind }) => [kind === 'take-back' && safeDrop.takenBack],
     hint: deposit.dropsHint,
   });
 }

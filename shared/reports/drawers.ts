@@ -1,8 +1,15 @@
 import { toDeposit } from '../api/deposit';
-import { type DrawerFigures, type DrawersReport, type PeriodMovements, REDUCTION_KINDS, type ReductionSums } from '../api/drawers';
+import {
+  type ClosedDrawer,
+  type DrawerFigures,
+  type DrawersReport,
+  type PeriodMovements,
+  REDUCTION_KINDS,
+  type ReductionSums,
+} from '../api/drawers';
 import { groupBy } from '../domain/groupBy';
 import { REFERENCED_KINDS } from '../domain/money/bankChecks';
-import { sumSinceClosing } from '../domain/money/shifts';
+import { isSafeMovement, sumSinceClosing } from '../domain/money/shifts';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import { defineOwed, defineReferenced } from './bankChecks';
 import { defineDepositByShift, defineDepositChecks, defineDrops, listDrops } from './deposit';
@@ -23,7 +30,7 @@ export function listDrawerTables(report: DrawersReport, paid: PeriodMovements | 
     defineDepositChecks(deposit, text),
     defineDrops(paid, text),
     defineOpenings(report, text),
-    ...defineMovements(paid?.movements.filter(({ kind }) => kind !== 'drop') ?? [], text),
+    ...defineMovements(paid?.movements.filter(({ kind }) => !isSafeMovement(kind)) ?? [], text),
     defineCards(report, text),
     defineReferenced(report, text),
     defineOwed(report, text),
@@ -38,7 +45,7 @@ export function listDrawerTables(report: DrawersReport, paid: PeriodMovements | 
 export function defineReductions({ totals, referenced }: DrawersReport, paid: PeriodMovements | undefined, text: ReportText) {
   const { tables, reports, safeDrop, checks } = text.messages;
   const texts = reports.reductions;
-  const drops = listDrops(paid);
+  const drops = listDrops(paid).filter(({ kind }) => kind === 'drop');
   return defineTable(
     [
       ...REDUCTION_KINDS.map((kind) => ({ name: texts.kinds[kind], ...totals.reductions[kind] })),
@@ -191,6 +198,16 @@ function differenceColumns({ messages }: ReportText, more: Partial<Column<Drawer
   ];
 }
 
+/** Names those who may have caused a drawer's shortage, although it counts for the clerk who opened the shift. */
+function nameOthers({ checkList, takenBack = [] }: ClosedDrawer, { messages, money, clerk }: ReportText): string[] {
+  return [
+    ...checkList.flatMap((check) =>
+      check.isMissing ? messages.checks.missingOf(check.reference, money(check.cents), clerk(check.clerk)) : [],
+    ),
+    ...takenBack.map((drop) => messages.safeDrop.takenBackOf(money(drop.cents), clerk(drop.approver ?? drop.clerk))),
+  ];
+}
+
 function defineDrawersByClerk({ shifts, clerks }: DrawersReport, text: ReportText) {
   const { reports, shift } = text.messages;
   const texts = reports.drawerFigures;
@@ -206,7 +223,10 @@ function defineDrawersByClerk({ shifts, clerks }: DrawersReport, text: ReportTex
         amountColumn(shift.counted, (row) => row.counted),
         ...differenceColumns(text),
       ],
-      notes: ({ clerk }) => [unsure.includes(clerk) && texts.mayLackEntries],
+      notes: ({ clerk }) => [
+        ...shifts.flatMap((row) => (row.clerk === clerk && row.short > 0 ? nameOthers(row, text) : [])),
+        unsure.includes(clerk) && texts.mayLackEntries,
+      ],
       hint: texts.clerkHint,
       isWide: true,
     },
@@ -236,12 +256,13 @@ function defineClosedShifts({ shifts }: DrawersReport, text: ReportText) {
       { label: tables.note, place: 'below', cell: ({ closed }) => (closed.recounts ? texts.recounted : null) },
       ...differenceColumns(text, { isSummed: true }),
     ],
-    notes: ({ reductions, missingChecks, spansRecovery }) => [
+    notes: (row) => [
       ...REDUCTION_KINDS.map(
-        (kind) => reductions[kind].cents > 0 && `${reports.reductions.kinds[kind]} ${text.money(reductions[kind].cents)}`,
+        (kind) => row.reductions[kind].cents > 0 && `${reports.reductions.kinds[kind]} ${text.money(row.reductions[kind].cents)}`,
       ),
-      missingChecks > 0 && `${text.messages.checks.missingChecks} ${text.money(missingChecks)}`,
-      spansRecovery && texts.mayLackEntries,
+      row.missingChecks > 0 && `${text.messages.checks.missingChecks} ${text.money(row.missingChecks)}`,
+      ...nameOthers(row, text),
+      row.spansRecovery && texts.mayLackEntries,
     ],
     hint: `${texts.shiftHint} ${texts.detailsHint}`,
     isWide: true,

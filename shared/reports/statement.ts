@@ -15,11 +15,13 @@ interface Part {
 function listRows({ statement, shifts, totals }: DrawersReport, text: ReportText) {
   const texts = text.messages.reports.statement;
   const { money, day, time, clerk, kiosk, shift } = text;
-  const { lines, refundedCents } = statement;
+  const { lines, refundedCents, refundedChecks = 0 } = statement;
+  const takenBack = shifts.flatMap((row) => row.takenBack ?? []).reduce((sum, { cents }) => sum + cents, 0);
   const inShifts = (side: 'short' | 'over') =>
     totals[side] > 0 && texts.inShifts(shifts.filter((row) => row[side] > 0).length, shifts.length);
   const additions: Partial<Record<StatementLine, string | false>> = {
     revenue: refundedCents > 0 && texts.afterRefunds(money(refundedCents)),
+    drops: takenBack > 0 && texts.afterTakingBack(money(takenBack)),
     short: inShifts('short'),
     over: inShifts('over'),
   };
@@ -49,13 +51,16 @@ function listRows({ statement, shifts, totals }: DrawersReport, text: ReportText
     ),
     counted: shifts.length === 0 ? [] : [{ what: texts.counted(money(totals.counted), shifts.length, money(totals.float)) }, ...recounts],
   };
-  return STATEMENT_LINES.filter((line) => line !== 'unexplained' || lines[line] !== 0).map((line) => ({
-    line,
-    label: [texts.lines[line], additions[line]].filter(Boolean).join(', '),
-    cents: lines[line],
-    parts: parts[line] ?? [],
-    isSum: SUMS.includes(line),
-  }));
+  return STATEMENT_LINES.filter((line) => line !== 'unexplained' || lines[line] !== 0).flatMap((line) => {
+    const label = [texts.lines[line], additions[line]].filter(Boolean).join(', ');
+    const row = { line, label, cents: lines[line], parts: parts[line] ?? [], isSum: SUMS.includes(line) };
+    if (line !== 'check' || refundedChecks === 0) return row;
+    // The first of these two can be compared with the checks in the drawers.
+    return [
+      { ...row, cents: row.cents - refundedChecks },
+      { ...row, label: text.messages.checks.table.kept, cents: refundedChecks },
+    ];
+  });
 }
 
 /** Leads from a period's revenue to its deposit, and says what these figures may lack. */

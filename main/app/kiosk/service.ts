@@ -8,6 +8,7 @@ import type { Actions } from '../../service/outbox/actions';
 import { findGateGroups, listGateTickets } from '../../service/requests/gate/admit';
 import type { HandlerDeps } from '../../service/requests/handler';
 import type { Requests } from '../../service/requests/requests';
+import { findRefundFacts } from '../../service/requests/sales/refund';
 import { handleTrace } from '../../service/requests/site/status';
 import { getVenueSettings } from '../../service/status/status';
 
@@ -30,6 +31,7 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
       const sale = engine.findSale(id);
       return sale?.status === 'live' && deps.shutDrawerSales.has(id) ? { ...sale, isDrawerDue: true } : sale;
     },
+    refundFacts: (id: string, clerk: string) => findRefundFacts(id, clerk, deps),
     willCall: (query: WillCallQuery) => searchWillCall(query, engine),
     trace: (after?: number, limit?: number) => handleTrace(deps, after, limit),
     gateGroups: (query: GroupQuery): readonly GateGroup[] => findGateGroups(query, deps),

@@ -240,7 +240,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
   const harmless = `view windowMode settings textSizes logCrash checkout saveCheckout signIn checkResetCode resetPin signOut lock execute
     approve console actions acknowledge freshness log trace traceVersion traceTopics membershipChanges loss invitation cancelInvitation
     checkManager progress machine startup setStartup
-    imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength gateGroups ticketCategory willCall
+    imports importFiles importFile stepUpdate restartForUpdate startOver sale refundFacts search codeLength gateGroups ticketCategory willCall
     gateTickets refunds report movements soldByPrice refundable attendance isShiftClosed lastCount shifts
     printDropSlip printShiftReport shiftReport exportCsv
     exportWorkbook exportPdf openFile tickets print

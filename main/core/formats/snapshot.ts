@@ -50,6 +50,7 @@ const openShiftSchema = z.strictObject({
     cashIn: z.int().min(0),
     cashOut: z.int().min(0),
     drops: z.int().min(1).optional(),
+    dropsBack: z.int().min(1).optional(),
     rounding: z.int(),
   }),
 });
@@ -80,6 +81,7 @@ const recountSchema = z
   .strictObject(correctionFields)
   .omit({ cents: true })
   .extend({ shift: z.int().min(1), counted: centsSchema, reason: z.string(), checks: checkCountSchema.optional() });
+const takenBackSchema = z.strictObject({ ...correctionFields, shift: z.int().min(1), drop: z.string() });
 const countSchema = z.int().min(1).optional();
 
 /** The saved state of one event's ticket pool. See `Pool` for the fields. An optional field is omitted if it is zero, false or empty. */
@@ -226,6 +228,8 @@ export const snapshotHeaderSchema = z.strictObject({
   corrections: z.array(correctionSchema).readonly().optional(),
   /** Omitted if there are none. */
   recounts: z.array(recountSchema).readonly().optional(),
+  /** The safe drops that were taken back. */
+  takenBack: z.array(takenBackSchema).readonly().optional(),
   /** The kiosks' offline reserves. This field is absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */

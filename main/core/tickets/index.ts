@@ -42,7 +42,7 @@ export { resolvePayment } from './sales/commands/buy';
 export { findNewHistory } from './sales/commands/handIn';
 export { findCancelTarget } from './sales/commands/reversal';
 export { findPickedUp } from './sales/pickUps';
-export { isUndo, type Reversal } from './sales/reversals';
+export { isUndo, listShares, markUnpaid, mayUndo, type Reversal } from './sales/reversals';
 export { SaleMatcher, type SaleReportFields } from './sales/saleRow';
 export {
   findTicketIndex,

@@ -37,7 +37,7 @@ const OUTCOMES = {
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
   recount: 'ok recount_open recount_unknown',
-  shift: 'ok shift_open_already shift_closed drawer_short float_spent',
+  shift: 'ok shift_open_already shift_closed drawer_short float_spent no_such_drop',
   change: 'ok change_pending no_such_kiosk withdrawn',
   enrol: 'ok number_taken enrolment_of_other',
   stolen: 'ok stolen_self no_such_kiosk',
@@ -151,7 +151,11 @@ function drawCommand(random: Random, shop: ShopState, earlierCommands: readonly 
   const isCancelled = shop.sales.findByRequest(toRequestId(earlierCommands.length))?.status === 'never';
   const contents = pick(
     ...uncovered.map(({ requestId }) => ({ op: 'cancel', target: requestId })),
-    ...recentSales.flatMap((other) => (shop.shifts.isClosed(other.shift) ? { op: 'void', sale: other.sale, unpaid: true } : [])),
+    ...recentSales.flatMap((other) =>
+      shop.shifts.isClosed(other.shift)
+        ? { op: 'void', sale: other.sale, unpaid: true, cashTaken: earlierCommands.length % 2 === 0 || undefined }
+        : [],
+    ),
     ...collected.map(({ requestId }) => ({ op: 'cancel', target: requestId, restoresHold })),
     ...collected.map((other) => ({ op: 'void', sale: other.sale, tickets: listTickets(other.items).slice(-2), restoresHold, manager })),
     ...uncovered.map((other) => ({ op: 'payment', sale: other.sale, payment: { kind: 'card' } })),
@@ -178,6 +182,7 @@ function drawCommand(random: Random, shop: ShopState, earlierCommands: readonly 
       shift: sometimes(0.4, shift),
       manager,
       unpaid: earlierCommands.length % 3 === 0 || undefined,
+      cashTaken: earlierCommands.length % 2 === 0 || undefined,
     },
     { op: 'replace', sale, tickets: sometimes(0.6, someTickets), seed: String(earlierCommands.length).padStart(32, '0') },
     { op: 'payment', sale, payment: pick({ kind: 'cash' }, noCash) },
@@ -260,12 +265,18 @@ function drawLog(seed: number) {
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, shop, commands, at));
     const rareCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
     if (recountRandom.chance(0.1)) rareCommands.push(drawRecount(recountRandom));
+    for (const { shift, totals } of shop.shifts.openShifts.filter((open) => open.totals.drops !== undefined && slot % 3 === 0)) {
+      const action = { kind: 'take-back', shift, cents: slot % 2 === 0 ? 1 : totals.drops!, drop: `d${slot % 4}` } as const;
+      rareCommands.push({ op: 'shift', requestId: `t${slot}-${shift}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, action });
+    }
     value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rareCommands] };
   }
   return { seed, shop, entries };
 }
 
 const LOGS = SEEDS.map(drawLog);
+/** For the tests that apply a log many times. */
+const SOME_LOGS = LOGS.slice(0, byDepth({ quick: 5, all: 8, nightly: 50 }));
 
 function readState(shop: ShopState) {
   return [
@@ -293,6 +304,8 @@ slowIt('random logs reach every outcome', () => {
       op,
     ).toBe(true);
   expect(LOGS.some(({ shop }) => shop.reversals.unpaid.some(({ afterClose }) => afterClose))).toBe(true);
+  expect(LOGS.some(({ shop }) => shop.reversals.unpaid.some(({ cashTaken }) => cashTaken))).toBe(true);
+  expect(LOGS.some(({ shop }) => shop.shifts.takenBack.length > 0)).toBe(true);
   expect(LOGS.some(({ shop }) => shop.events().some(({ lostHolds }) => lostHolds))).toBe(true);
 });
 
@@ -328,7 +341,7 @@ it('a log gives the results, the sales and the ticket counts that the model pred
 });
 
 it('a time that is wrong for a while, in either direction, leaves the state as it was', () => {
-  for (const { seed, entries } of LOGS.slice(0, 30)) {
+  for (const { seed, entries } of SOME_LOGS) {
     const shop = new ShopState();
     for (const { slot, value } of entries) {
       shop.apply(slot, value);
@@ -345,7 +358,7 @@ it('a time that is wrong for a while, in either direction, leaves the state as i
 });
 
 it('another kiosk computes the same from a log that was sent as JSON, even if it continues from snapshots', () => {
-  for (const { seed, shop, entries } of LOGS.slice(0, 30)) {
+  for (const { seed, shop, entries } of SOME_LOGS) {
     let otherKiosk = new ShopState();
     let snapshot = otherKiosk.snapshot();
     const hashParts = () => snapshot.parts.map(({ bytes }) => createHash('sha1').update(bytes).digest('hex'));
@@ -366,7 +379,7 @@ it('another kiosk computes the same from a log that was sent as JSON, even if it
 });
 
 it('a kiosk knows the result of exactly those commands that would be duplicates, and repeating them changes nothing', () => {
-  for (const { seed, entries } of LOGS.slice(0, 50)) {
+  for (const { seed, entries } of SOME_LOGS) {
     const shop = new ShopState();
     for (const { slot, value } of entries) {
       const [first] = commandsIn(value);

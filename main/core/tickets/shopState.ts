@@ -438,6 +438,7 @@ const HEADER_ORDER: Record<keyof SnapshotHeader, null> = {
   lastShift: null,
   corrections: null,
   recounts: null,
+  takenBack: null,
   reserves: null,
   reportedSince: null,
   roster: null,

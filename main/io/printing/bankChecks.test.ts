@@ -78,3 +78,11 @@ it.each(LANGUAGES)('the longest reference fits the paper in %s', (language) => {
   expect(findFaults(layOutReceipt(makePaidSale('invoice', reference, {}), 0, context))).toEqual([]);
   expect(findFaults(layOutShiftReport(makeZReport(reference), MOMENT, context))).toEqual([]);
 });
+
+it('a Z report sets the sales of one check together, with their sum', () => {
+  const report = makeZReport('Music');
+  const checks = [...report.checks, { ...report.checks[0]!, sale: '9.1', cents: 600 }];
+  expect(readSlip(layOutShiftReport({ ...report, checks }, MOMENT, CONTEXT))).toMatch(
+    /Sale 4-1.*Sale 9-1.*Check 1042, 2 sales together \$216\.00 Check 007/,
+  );
+});

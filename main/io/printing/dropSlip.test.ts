@@ -10,9 +10,9 @@ const CLERKS = [
   { id: 'mia', name: 'Mia' },
 ];
 
-function layOut(approver: string | null, language: Language = 'en', cents = 10_000) {
+function layOut(approver: string | null, language: Language = 'en', cents = 10_000, kind: 'drop' | 'take-back' = 'drop') {
   const shift = makeReport();
-  const drop = { kind: 'drop', cents, reason: '', at: shift.openedAt, clerk: 'ann', approver } as const;
+  const drop = { kind, cents, reason: '', at: shift.openedAt, clerk: 'ann', approver } as const;
   return layOutDropSlip(drop, shift, 'North', { site: SITE, clerks: CLERKS, language });
 }
 
@@ -27,6 +27,12 @@ it('has a line for a witness if nobody had to approve', () => {
   expect(readSlip(layOut(null))).toContain('Dropped by Ann López Witnessed by Sign');
 });
 
+it('the slip of taking a drop back names the manager, and has a line for the clerk', () => {
+  expect(readSlip(layOut('mia', 'en', 500, 'take-back'))).toMatch(
+    /taken back \$5.00 .* Taken back by Mia The cash is in the drawer Ann López/,
+  );
+});
+
 it.each(LANGUAGES)('fits the paper in %s, also with a large amount', (language) => {
-  expect(findFaults(layOut('mia', language, 99_999_999))).toEqual([]);
+  for (const kind of ['drop', 'take-back'] as const) expect(findFaults(layOut('mia', language, 99_999_999, kind))).toEqual([]);
 });

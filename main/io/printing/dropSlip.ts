@@ -7,8 +7,8 @@ import { BOLD, gap, paragraph, rule, type Slip, stack } from './slip';
 /** The room for a signature, in dots. It is about 12 mm. */
 const SIGNATURE_HEIGHT = 96;
 
-/** Lays out the slip that goes into the bag with a safe drop. It has no other amount, so it keeps the count blind. */
-export function layOutDropSlip(drop: CashMovement, { shift }: ShiftHeader, kioskName: string, context: PrintContext): Slip {
+/** Lays out the slip that goes into the bag with a safe drop, or that of taking one back. It has no other amount, so the count stays blind. */
+export function layOutDropSlip(drop: CashMovement, { shift, clerk: opener }: ShiftHeader, kioskName: string, context: PrintContext): Slip {
   const { site } = context;
   const { safeDrop: texts, shift: labels } = CATALOGUES[context.language];
   const layOutSignature = (label: string, clerk: string | null) =>
@@ -19,16 +19,27 @@ export function layOutDropSlip(drop: CashMovement, { shift }: ShiftHeader, kiosk
       gap(SIGNATURE_HEIGHT),
       rule('thin'),
     ]);
+  const isDrop = drop.kind === 'drop';
+  const title = isDrop ? texts.title : texts.takenBack;
+  const signatures = isDrop
+    ? [
+        layOutSignature(texts.droppedBy, drop.clerk),
+        layOutSignature(drop.approver === null ? texts.witnessedBy : texts.approvedBy, drop.approver),
+      ]
+    : [
+        layOutSignature(texts.takeBack.by, drop.approver ?? drop.clerk),
+        // A manager who is signed in acts alone, and the clerk who answers for the drawer must still agree.
+        layOutSignature(texts.takeBack.inDrawer, drop.approver === null ? opener : drop.clerk),
+      ];
   return {
-    label: texts.title,
-    header: [paragraph(site.place || site.id, BOLD), paragraph(texts.title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],
+    label: title,
+    header: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: isDrop ? 66 : 132 }), rule('thick')],
     body: [
       paragraph(formatMoney(drop.cents, site), { ...BOLD, size: 72, maxHeight: 96 }),
       paragraph(labels.owner(kioskName, shift), BOLD),
       paragraph(formatDateAndTime(drop.at, context)),
-      layOutSignature(texts.droppedBy, drop.clerk),
-      layOutSignature(drop.approver === null ? texts.witnessedBy : texts.approvedBy, drop.approver),
-      paragraph(texts.keep),
+      ...signatures,
+      paragraph(isDrop ? texts.keep : texts.takeBack.keep),
     ],
   };
 }

@@ -1,14 +1,8 @@
 import type { SaleView } from '../../../shared/api/service';
 import { groupByPackage } from '../../../shared/domain/events/packages';
-import {
-  addTakings,
-  computeRefund,
-  computeTakings,
-  NO_TAKINGS,
-  sumPrice,
-  type Takings,
-  toPaidBack,
-} from '../../../shared/domain/money/takings';
+import { listPaybacks, type Payback } from '../../../shared/domain/money/payback';
+import { hasCash, isAllCash, isFree } from '../../../shared/domain/money/paymentKinds';
+import { computeTakings, sumMoney } from '../../../shared/domain/money/takings';
 import { CATALOGUES } from '../../../shared/i18n';
 import { namePayment } from '../../../shared/i18n/checkText';
 import { formatMoney } from '../../../shared/i18n/formatters';
@@ -18,16 +12,6 @@ import { BOLD, gap, paragraph, row, rule, type Slip, stack, stamp } from './slip
 
 type Item = SaleView['items'][number];
 
-/** Adds up the parts of a sale's refunds that were never paid, and so have not gone back to the customer. */
-function sumUnpaid({ payment, total, reversals }: SaleView, currency: string): Takings {
-  let [left, sum] = [total, NO_TAKINGS];
-  for (const reversal of reversals) {
-    if (reversal.unpaid) sum = addTakings(sum, computeRefund(payment, left, left - reversal.total, currency));
-    left -= reversal.total;
-  }
-  return sum;
-}
-
 /** Lays out the receipt of a sale, including any refunds. `copy` is 0 for the original; copy n is stamped "COPY n". */
 export function layOutReceipt(sale: SaleView, copy: number, context: PrintContext): Slip {
   const { site } = context;
@@ -36,7 +20,7 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   const money = (cents: number) => formatMoney(cents, site);
   const rowUnlessZero = (label: string, cents: number, style = {}) => (cents === 0 ? [] : [row(label, money(cents), style)]);
   const isRefund = sale.status === 'void';
-  const hasFailed = isRefund && sale.reversals.length > 0 && sale.reversals.every((reversal) => reversal.unpaid);
+  const hasFailed = isRefund && sale.reversals.length > 0 && sale.reversals.every(({ unpaid, cashTaken }) => unpaid && !cashTaken);
   const formatReturned = (tickets: readonly number[], isUnpaid = hasFailed) =>
     texts[isUnpaid ? 'unpaid' : 'refunded'](formatTicketRanges(tickets));
   const listRefunded = ({ tickets, states }: Item) => tickets.filter((_, index) => sale.status !== 'live' || states[index] === 'void');
@@ -65,21 +49,20 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
     ];
   };
 
-  const { kind, given, change, rounding } = sale.payment;
+  const { given, change, rounding } = sale.payment;
   const paid = computeTakings(sale.payment, sale.total, site.currency);
   const refundedTotal = sale.items.reduce((sum, item) => sum + listRefunded(item).length * item.price, 0);
-  const refund = computeRefund(sale.payment, sale.total, sale.total - refundedTotal, site.currency);
-  const unpaid = sumUnpaid(sale, site.currency);
-  const isCheckBack = sale.status === 'cancelled' || sale.reversals.some(({ isHandedBack }) => isHandedBack);
-  const back = toPaidBack(addTakings(refund, unpaid, -1), isCheckBack);
-  const sumMoney = (takings: Takings) => sumPrice(takings) + takings.rounding;
+  // A sale that was cancelled before it reached the log has no reversal.
+  const unlisted = refundedTotal - sale.reversals.reduce((sum, { total }) => sum + total, 0);
+  const paybacks = listPaybacks({ ...sale, reversals: [...sale.reversals, ...(unlisted > 0 ? [{ total: unlisted }] : [])] }, site.currency);
+  const sum = (getCents: (payback: Payback) => number | undefined) => paybacks.reduce((cents, one) => cents + (getCents(one) ?? 0), 0);
   const refundStyle = isRefund ? { ...BOLD, size: 36 } : {};
   const tender = [
-    ...(kind === 'free' ? [paragraph(texts.paid.free)] : []),
-    ...(kind === 'cash' || kind === 'split' ? [row(texts.paid.cash, money(given))] : []),
+    ...(isFree(sale.payment) ? [paragraph(texts.paid.free)] : []),
+    ...(hasCash(sale.payment) ? [row(texts.paid.cash, money(given))] : []),
     ...rowUnlessZero(texts.paid.card, paid.card),
     ...rowUnlessZero(namePayment(sale.payment, catalogue), paid.check + paid.invoice),
-    ...(kind === 'cash' ? [row(texts.change, money(change))] : []),
+    ...(isAllCash(sale.payment) ? [row(texts.change, money(change))] : []),
   ];
   const payment = [
     rule('thick'),
@@ -89,12 +72,16 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   ];
   const refunds = [
     rule('thin'),
-    ...rowUnlessZero(texts.refund.cash, -back.cash, refundStyle),
-    ...rowUnlessZero(texts.refund.card, -back.card, refundStyle),
-    ...rowUnlessZero(checks.handedBack, -(back.check ?? 0), refundStyle),
-    ...rowUnlessZero(checks.owed, sale.status === 'cancelled' ? 0 : -(back.owed ?? 0), refundStyle),
-    ...rowUnlessZero(texts.refund.unpaid, -sumMoney(unpaid), isRefund ? BOLD : {}),
-    row(texts.afterRefunds, money(sumMoney(paid) - sumMoney(refund)), { ...BOLD, size: 33 }),
+    ...rowUnlessZero(texts.refund.cash, -sum(({ back }) => back.cash), refundStyle),
+    ...rowUnlessZero(texts.refund.card, -sum(({ back }) => back.card), refundStyle),
+    ...rowUnlessZero(checks.handedBack, -sum(({ back }) => back.check), refundStyle),
+    ...rowUnlessZero(checks.owed, sale.status === 'cancelled' ? 0 : -sum(({ back }) => back.owed), refundStyle),
+    ...rowUnlessZero(
+      checks.noLongerOwed,
+      sum(({ noLongerOwed }) => noLongerOwed),
+    ),
+    ...rowUnlessZero(texts.refund.unpaid, -sum(({ failed, noLongerOwed }) => failed + noLongerOwed), isRefund ? BOLD : {}),
+    row(texts.afterRefunds, money(sumMoney(paid) - sum(({ booked }) => sumMoney(booked))), { ...BOLD, size: 33 }),
   ];
   const title = isRefund && !hasFailed ? texts.refundReceipt : texts.receipt;
   const refundStamps = sale.reversals.flatMap((reversal) => [

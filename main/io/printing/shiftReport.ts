@@ -72,13 +72,14 @@ export function layOutShiftReport(
       ),
     ];
   };
-  const layOutEntry = ({ text, kind, cents, at, clerk, approver }: EntryList['entries'][number]) =>
+  const layOutEntry = ({ text, kind, cents, at, clerk, approver, subtotal }: EntryList['entries'][number]) =>
     stack([
       gap(9),
       row(text, money(cents), BOLD),
       ...(kind === undefined ? [] : [paragraph(kind)]),
       paragraph(time(at)),
       paragraph(findClerkName(clerk, context) + (approver === null ? '' : `, ${texts.approvedBy(findClerkName(approver, context))}`)),
+      ...(subtotal ? [gap(9), layOutLine(subtotal)] : []),
     ]);
   const layOutList = ({ title, entries, result }: EntryList, isShown = entries.length > 0) =>
     isShown

@@ -153,7 +153,9 @@ class Planner {
     this.handedInIds.add(sale.sale);
     const own = shop.sales.findReported(sale);
     if (own !== null && this.waitingSales.has(sale.sale)) return;
-    const reversals = wholeHistory.reversals.filter(({ unpaid }) => !unpaid || supports(shop, 'reversals'));
+    const reversals = wholeHistory.reversals.filter(({ unpaid, cashTaken }) =>
+      cashTaken ? supports(shop, 'cashTaken') : !unpaid || supports(shop, 'reversals'),
+    );
     if (reversals.length < wholeHistory.reversals.length) this.notEntered.push({ kind: 'unpaid_awaits_update', sale });
     // Until the update is finished, a counted entry is entered like a scan.
     const admissions = wholeHistory.admissions.map(({ byCount, ...admission }) =>
@@ -169,7 +171,8 @@ class Planner {
     for (const refund of listLateRefunds({ sale, history })) {
       const ticketIndexes = refund.ticketIndexes.filter((index) => !own?.returned[index]);
       // A closed shift still takes the refund of a sale that was never paid.
-      if (history.reversals.some(({ unpaid, ticketIndexes: its }) => unpaid && its.includes(ticketIndexes[0]!))) continue;
+      if (history.reversals.some(({ unpaid, cashTaken, ticketIndexes: its }) => unpaid && !cashTaken && its.includes(ticketIndexes[0]!)))
+        continue;
       if (ticketIndexes.length > 0 && this.commonShifts.has(refund.shift) && !shop.shifts.isOpen(refund.shift))
         this.refundsAfterClosing.push({ ...refund, ticketIndexes });
     }

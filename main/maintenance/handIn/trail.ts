@@ -30,11 +30,10 @@ export class Trail {
     for (const [command] of listEffective(entry)) {
       if (command.op !== 'shift' || !('cents' in command.action)) continue;
       const { offline, requestId, clerk, approver = null, at } = command;
-      const { action } = command;
-      const { shift, cents } = action;
-      const about = action.kind === 'drop' ? { direction: action.kind } : { direction: action.kind, reason: action.reason };
+      const { shift, kind: direction, ...about } = command.action;
       const time = offline === undefined && value.kind === 'batch' ? value.at : at;
-      this.movements.push({ slot, shift, requestId: offline ?? requestId, value: { at: time, clerk, approver, cents, ...about } });
+      const movement = { at: time, clerk, approver, direction, ...about } as Movement['value'];
+      this.movements.push({ slot, shift, requestId: offline ?? requestId, value: movement });
     }
   }
 

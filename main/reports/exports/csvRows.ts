@@ -3,7 +3,7 @@
 import { REDUCTION_KINDS, type ReductionKind, type ReductionSums } from '../../../shared/api/drawers';
 import { toDateInput } from '../../../shared/domain/day';
 import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/gate/attendance';
-import type { CashMovement, Closing } from '../../../shared/domain/money/shifts';
+import { type CashMovement, type Closing, toDrawerChange } from '../../../shared/domain/money/shifts';
 import type { VenueSettings } from '../../../shared/domain/site/site';
 import type { Catalogue } from '../../../shared/i18n/catalogue';
 import type { CsvCell } from './csv';
@@ -20,6 +20,7 @@ export interface RowContext extends VenueSettings {
   readonly labels: Catalogue['reports'];
   /** The reason of a refund that has only said that its payment failed. */
   readonly paymentFailed: string;
+  readonly checkTexts: Catalogue['checks']['table'];
   readonly movementKinds: Readonly<Record<CashMovement['kind'], string>>;
   /** Returns a clerk's name, or an empty text for nobody. */
   readonly nameOf: (clerk: string | null | undefined) => string;
@@ -71,7 +72,7 @@ export function toSinceClosingCells({ cancelledSince, reportedSince }: Closing):
 }
 
 export function toMovementCells({ at, kind, cents, reason, clerk, approver }: CashMovement, { nameOf }: RowContext): Row {
-  return { time: { at }, amount: { cents: kind === 'in' ? cents : -cents }, reason, clerk: nameOf(clerk), approvedBy: nameOf(approver) };
+  return { time: { at }, amount: { cents: toDrawerChange({ kind, cents }) }, reason, clerk: nameOf(clerk), approvedBy: nameOf(approver) };
 }
 
 export function nameKind(guest: GuestKind): string {

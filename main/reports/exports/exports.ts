@@ -116,6 +116,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     'status',
     'drops',
     ...SHIFT_CHECK_COLUMNS,
+    'dropsBack',
   ],
   'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy', 'kind'],
 };
@@ -153,6 +154,7 @@ export async function buildExport(
     texts,
     labels: catalogue.reports,
     paymentFailed: catalogue.voiding.reasons.payment,
+    checkTexts: catalogue.checks.table,
     movementKinds: catalogue.deposit.csv.movements,
     lacksGate,
     nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)),

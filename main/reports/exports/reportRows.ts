@@ -9,7 +9,7 @@ import {
 import type { PackageFigures, ReportQuery, SalesFigures, SalesReport } from '../../../shared/api/reports';
 import { toDateInput } from '../../../shared/domain/day';
 import type { Attendance, ReportedEvent } from '../../../shared/domain/gate/attendance';
-import type { ShiftHeader } from '../../../shared/domain/money/shifts';
+import { isSafeMovement, type ShiftHeader } from '../../../shared/domain/money/shifts';
 import { formatId, formatZNumber } from '../../../shared/i18n/ticketText';
 import type { ReportTable } from '../../../shared/reports/table';
 import type { CsvTexts, Row, RowContext } from './csvRows';
@@ -141,6 +141,7 @@ export function toReportRows(
 /** Returns the statement, the parts of its lines, and what a treasurer compares with the bank and the card terminal. */
 export function toStatementRows({ statement, cards }: DrawersReport, paid: PeriodMovements, row: RowBuilder, context: RowContext): Row[] {
   const { texts, labels, timeZone, nameOf } = context;
+  const { refundedChecks = 0 } = statement;
   const toLine = (line: StatementLine, cents: number): Row => ({ of: { id: line }, name: labels.statement.lines[line], amount: { cents } });
   return [
     ...STATEMENT_LINES.map((line) => row('statement', toLine(line, statement.lines[line]))),
@@ -155,12 +156,18 @@ export function toStatementRows({ statement, cards }: DrawersReport, paid: Perio
         }),
       ),
     ),
+    ...(refundedChecks === 0
+      ? []
+      : [
+          row('statementPart', toLine('check', statement.lines.check - refundedChecks), { name: context.checkTexts.taken }),
+          row('statementPart', toLine('check', refundedChecks), { name: context.checkTexts.kept }),
+        ]),
     ...statement.noDrawer.map(({ kiosk, clerks, cents }) =>
       row('statementPart', toLine('noDrawer', cents), { kiosk, clerk: listNames(clerks, context) }),
     ),
     ...paid.movements.map(({ shift, kiosk, isCounted, ...movement }) =>
       row(
-        movement.kind === 'drop' ? 'drop' : 'movement',
+        isSafeMovement(movement.kind) ? 'drop' : 'movement',
         { shift, kiosk, status: isCounted ? '' : texts.notCounted },
         toMovementCells(movement, context),
       ),

@@ -20,7 +20,9 @@ export class CashMovements {
     const { shift, totals } = view;
     const lastSlot = view.closed?.slot ?? applied;
     let { next, movements } = this.found.get(shift) ?? { next: view.openedSlot, movements: [] };
-    const hasAll = () => movements.reduce((sum, { cents }) => sum + cents, 0) >= totals.cashIn + totals.cashOut + (totals.drops ?? 0);
+    // A drop that was taken back has moved twice.
+    const moved = totals.cashIn + totals.cashOut + (totals.drops ?? 0) + 2 * (totals.dropsBack ?? 0);
+    const hasAll = () => movements.reduce((sum, { cents }) => sum + cents, 0) >= moved;
     for (let hasGap = false; !hasAll() && next <= lastSlot;) {
       const to = Math.min(lastSlot, next + SLOTS_PER_READ - 1);
       const entries = await this.history.range(next, to);
@@ -40,8 +42,8 @@ function findMovements({ commands }: LogEntryView, shift: number): CashMovement[
     if (command.op !== 'shift' || !command.result.ok || command.result.duplicate) return [];
     const { action } = command.action;
     if (!('cents' in action) || action.shift !== shift) return [];
-    const { requestId, at, clerk, approver = null } = command;
-    const about = action.kind === 'drop' ? { reason: '', requestId } : { reason: action.reason };
-    return [{ kind: action.kind, cents: action.cents, ...about, at, clerk, approver }];
+    const { requestId, offline, at, clerk, approver = null } = command;
+    const about = 'reason' in action ? { reason: action.reason } : { reason: '', requestId: offline ?? requestId };
+    return [{ kind: action.kind, cents: action.cents, ...about, ...('drop' in action && { drop: action.drop }), at, clerk, approver }];
   });
 }

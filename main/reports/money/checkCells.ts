@@ -16,15 +16,21 @@ export const SHIFT_CHECK_COLUMNS = [
   'missingChecks',
 ] as const;
 
-/** `kept` and `refund` are those of one row of the sale. */
-export function toSaleCheckCells({ payment }: SaleView, reversal: SaleView['reversals'][number] | null, kept: Takings, refund: Takings) {
+/** `kept`, `refund` and the cents that are `noLongerOwed` are those of one row of the sale. */
+export function toSaleCheckCells(
+  { payment }: SaleView,
+  reversal: SaleView['reversals'][number] | null,
+  kept: Takings,
+  refund: Takings,
+  noLongerOwed: number,
+) {
   const isPaid = !reversal?.unpaid && !reversal?.isHandedBack;
   return {
     check: { cents: kept.check },
     invoice: { cents: kept.invoice },
     reference: payment.reference,
     handedBack: { cents: reversal?.isHandedBack ? refund.check : 0 },
-    owed: { cents: isPaid ? refund.check + refund.invoice : 0 },
+    owed: { cents: isPaid ? refund.check + refund.invoice : 0 - noLongerOwed },
   } satisfies Record<(typeof SALE_CHECK_COLUMNS)[number], unknown>;
 }
 

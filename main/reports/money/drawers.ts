@@ -9,7 +9,8 @@ import {
 } from '../../../shared/api/drawers';
 import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
 import { groupBy } from '../../../shared/domain/groupBy';
-import type { OwedRefund, ReferencedSale } from '../../../shared/domain/money/bankChecks';
+import type { FollowedSale } from '../../../shared/domain/money/bankChecks';
+import { shareOut } from '../../../shared/domain/money/payback';
 import {
   type Cancellation,
   type ClosedShift,
@@ -20,18 +21,20 @@ import {
   sumSinceClosing,
   toShiftHeader,
 } from '../../../shared/domain/money/shifts';
+import { NO_TAKINGS } from '../../../shared/domain/money/takings';
 import {
   listCancellations,
   listChecks,
   listPaidRefunds,
+  listShares,
   listUnpaidSinceClosing,
   type Reversal,
   type ShopReader,
   spansRecovery,
-  toReferencedSale,
   toShiftRefund,
   toTransaction,
 } from '../../core/tickets';
+import { followSale, settleRefund } from './bankChecks';
 import type { PeriodMoney } from './periodTakings';
 import { fromCancellation, fromCorrection, fromRefund, isLowering, sumShiftReductions } from './reductions';
 import { buildStatement, listCardTakings, type PlacedTakings } from './statement';
@@ -69,9 +72,9 @@ interface ShiftReversals {
 
 type CorrectionsByShift = ReadonlyMap<number | null, readonly Correction[]>;
 
-/** A ticket is refunded only once. */
-function identify({ sale, ticketIndexes }: Reversal): string {
-  return `${sale} ${ticketIndexes[0]}`;
+/** A ticket is refunded only once, but its refund may have two shares. */
+function identify({ sale, ticketIndexes, unpaid }: Reversal): string {
+  return `${sale} ${ticketIndexes[0]} ${unpaid}`;
 }
 
 export function isInPeriod(at: number | null, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): boolean {
@@ -127,8 +130,10 @@ export class Drawers {
     const corrections = [...cancellations.values(), ...lowering].sort((a, b) => a.at - b.at);
     const reductions = [...refunds, ...corrections];
     const figures = sumFigures(shifts);
+    const settled = money.refunds.flatMap(({ reversal }) => settleRefund(shop, reversal) ?? []);
+    const refundedChecks = settled.reduce((sum, { keptCheck }) => sum + keptCheck, 0);
     return {
-      statement: buildStatement(shop, totals, takings, figures, cashOutside),
+      statement: { ...buildStatement(shop, totals, takings, figures, cashOutside), ...(refundedChecks > 0 && { refundedChecks }) },
       totals: { ...figures, reductions: sumReductions(reductions) },
       shifts,
       clerks: groupBy([...shifts, ...reductions], ({ clerk }) => clerk)
@@ -142,16 +147,16 @@ export class Drawers {
       openings: await this.listOpenings(shop, query, correctionsByShift),
       cards: listCardTakings(takings),
       referenced: await this.listReferenced(shop, money),
-      owed: listOwed(shop, money),
+      owed: settled.flatMap(({ owed }) => (owed.cents === 0 ? [] : owed)).sort((a, b) => a.at - b.at),
     };
   }
 
-  private async listReferenced({ sales }: ShopReader, { referencedRows }: PeriodMoney): Promise<ReferencedSale[]> {
-    const referenced: ReferencedSale[] = [];
+  private async listReferenced(shop: ShopReader, { referencedRows }: PeriodMoney): Promise<FollowedSale[]> {
+    const referenced: FollowedSale[] = [];
     for (const row of referencedRows) {
       await this.yieldNowAndThen();
       // Its payment may have been edited meanwhile.
-      const sale = toReferencedSale(sales.read(row));
+      const sale = followSale(shop, shop.sales.read(row));
       if (sale !== null) referenced.push(sale);
     }
     return referenced.sort((a, b) => a.at - b.at);
@@ -161,7 +166,11 @@ export class Drawers {
   private async placeRefunds(shop: ShopReader, { refunds }: PeriodMoney): Promise<PlacedTakings[]> {
     const paid = new Map<number | null, ShiftReversals>();
     const placed: PlacedTakings[] = [];
-    for (const { reversal, day, kiosk, clerk, cash, card } of refunds) {
+    const shares = refunds.flatMap(({ reversal, cash, card, ...refund }) => {
+      const { ofSale, ofDrawer } = shareOut({ ...NO_TAKINGS, cash, card }, reversal);
+      return listShares(reversal).map((share) => ({ ...refund, ...(share.unpaid ? ofSale : ofDrawer)!, reversal: share }));
+    });
+    for (const { reversal, day, kiosk, clerk, cash, card } of shares) {
       await this.yieldNowAndThen();
       if (reversal.unpaid) {
         const sale = shop.sales.read(reversal.sale);
@@ -227,16 +236,6 @@ function withUnpaidSinceClosing(shop: ShopReader, shift: number, { refunds, canc
   return { refunds: since.length === 0 ? refunds : new Map([...refunds, ...since]), cancellations };
 }
 
-function listOwed({ sales }: ShopReader, { refunds }: PeriodMoney): OwedRefund[] {
-  return refunds
-    .filter(({ reversal, cents }) => sales.references.has(reversal.sale) && !reversal.unpaid && cents > 0)
-    .map(({ reversal, cents }) => {
-      const { sale, kind, reference } = toReferencedSale(sales.read(reversal.sale))!;
-      return { sale, kind, reference, cents, at: reversal.at, clerk: reversal.clerk };
-    })
-    .sort((a, b) => a.at - b.at);
-}
-
 /** An edit also belongs to the earlier period of its sale, because it has changed that period's card takings. */
 function isOfPeriod({ sales }: ShopReader, { at, sale }: Correction, query: ReportQuery): boolean {
   return isInPeriod(at, query) || (at >= (query.from ?? 0) && sale !== null && isInPeriod(sales.find(sale)?.at ?? null, query));
@@ -260,6 +259,7 @@ function toClosedDrawer(shop: ShopReader, view: ClosedShift, reversals: ShiftRev
     checks: checks?.foundCents ?? 0,
     missingChecks: checks?.missingCents ?? 0,
     checkList: listChecks(shop, view),
+    ...(totals.dropsBack && { takenBack: shop.shifts.takenBack.filter(({ shift }) => shift === view.shift) }),
     closed,
     reductions: sumShiftReductions(reversals.refunds.values(), reversals.cancellations, corrections),
     spansRecovery: spansRecovery(shop, view),

@@ -1,5 +1,6 @@
 /** Turns refunds, cancellations and corrections into the reductions of a drawer's expected cash. */
 import { type ListedReduction, type Reduction, type ReductionSums, sumReductions } from '../../../shared/api/drawers';
+import { isPaper } from '../../../shared/domain/money/paymentKinds';
 import type { Cancellation, Correction, ShiftRefund } from '../../../shared/domain/money/shifts';
 
 export function fromRefund({ isUndo, cents, clerk }: ShiftRefund): Reduction & { readonly clerk: string } {
@@ -27,7 +28,8 @@ export function fromCorrection(correction: Correction, ofShift: readonly Correct
   const { shift, sale, at, clerk, approver } = correction;
   const cents = measureLowering(correction);
   const next = ofShift.slice(ofShift.indexOf(correction) + 1).find((later) => later.sale === sale);
-  const isTakenBack = next !== undefined && next.cents + (correction.from === 'check' ? (next.checks ?? 0) : 0) >= cents;
+  const isTakenBack =
+    next !== undefined && next.cents + (correction.sale !== null && isPaper({ kind: correction.from }) ? (next.checks ?? 0) : 0) >= cents;
   return { kind: sale === null ? 'float' : 'edit', cents, shift, sale, at, clerk, approver, isTakenBack };
 }
 

@@ -1,4 +1,10 @@
-import { getLatestCount, SHIFT_PAYMENT_KINDS, type ShiftReport, type TotalsByPaymentKind } from '../../../shared/domain/money/shifts';
+import {
+  getLatestCount,
+  SHIFT_PAYMENT_KINDS,
+  type ShiftReport,
+  type TotalsByPaymentKind,
+  toDrawerChange,
+} from '../../../shared/domain/money/shifts';
 import { formatId, formatZNumber } from '../../../shared/i18n/ticketText';
 import type { Row, RowContext } from '../exports/csvRows';
 import { listNames, toAmounts, toMovementCells, toReductionCells, toSinceClosingCells, toZCell } from '../exports/csvRows';
@@ -27,6 +33,7 @@ export function toShiftRows({ totals, closed, corrections, ...shift }: ShiftRepo
     cashIn: { cents: totals.cashIn },
     cashOut: { cents: totals.cashOut },
     drops: { cents: totals.drops ?? 0 },
+    dropsBack: { cents: totals.dropsBack ?? 0 },
     expected: { cents: shift.expected },
     firstFloat: floats[0] && { cents: floats[0].from },
     floatCorrectedBy: listNames(
@@ -59,7 +66,7 @@ export function toShiftRows({ totals, closed, corrections, ...shift }: ShiftRepo
 }
 
 /**
- * Returns a row for each pay-in (positive) and pay-out or safe drop (negative). If this kiosk's history lacks some of them, a final row
+ * Returns a row for each cash movement, with what it has added to the drawer. If this kiosk's history lacks some of them, a final row
  * shows their net amount.
  */
 export function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, context: RowContext): Row[] {
@@ -69,9 +76,6 @@ export function toMovementRows({ shift, closed, kiosk, totals, movements, hasAll
     ...toMovementCells(movement, context),
     kind: context.movementKinds[movement.kind],
   }));
-  const rest = movements.reduce(
-    (sum, { kind, cents }) => sum - (kind === 'in' ? cents : -cents),
-    totals.cashIn - totals.cashOut - (totals.drops ?? 0),
-  );
+  const rest = movements.reduce((sum, movement) => sum - toDrawerChange(movement), totals.cashIn - totals.cashOut - (totals.drops ?? 0));
   return hasAllMovements ? rows : [...rows, { ...start, amount: { cents: rest }, reason: context.texts.notListed }];
 }

@@ -2,6 +2,7 @@
 
 import type { SaleView } from '../../../shared/api/service';
 import { findPackageName } from '../../../shared/domain/events/packages';
+import { listPaybacks } from '../../../shared/domain/money/payback';
 import { allocatePayment, computeRefund, NO_TAKINGS, type Takings } from '../../../shared/domain/money/takings';
 import { findReplacements } from '../../../shared/domain/sales/sales';
 import { formatId, formatTicketRanges } from '../../../shared/i18n/ticketText';
@@ -34,11 +35,14 @@ export function toSaleRows(sale: SaleView, onlyEvent: string | undefined, findRe
     validCents -= cents;
   }
   const { corrections = [] } = sale;
+  const paybacks = listPaybacks(sale, currency);
   const rows = groups.map(({ item, tickets, reversal }, index): Row => {
     // As in Reports, a cancelled sale is in no total: nothing was taken, and nothing refunded.
     const isRefund = reversal !== null && sale.status !== 'cancelled';
     const refundedCount = isRefund ? tickets.length : 0;
     const [kept, refund] = [takings[index]!, isRefund ? refunds.get(groups[index]!)! : NO_TAKINGS];
+    const isFirstOfRefund = isRefund && groups.findIndex((other) => other.reversal === reversal) === index;
+    const noLongerOwed = isFirstOfRefund ? paybacks[sale.reversals.indexOf(reversal)]!.noLongerOwed : 0;
     return {
       sale: { id: formatId(sale.sale) },
       time: { at: sale.at },
@@ -83,7 +87,7 @@ export function toSaleRows(sale: SaleView, onlyEvent: string | undefined, findRe
       requestId: { id: sale.requestId },
       package: findPackageName(sale, item),
       isUndo: reversal?.isUndo ? texts.yes : '',
-      ...toSaleCheckCells(sale, reversal, kept, refund),
+      ...toSaleCheckCells(sale, reversal, kept, refund, noLongerOwed),
     };
   });
   return rows.filter((_, index) => onlyEvent === undefined || groups[index]!.item.event === onlyEvent);

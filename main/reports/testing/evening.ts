@@ -80,6 +80,8 @@ export interface Drawer {
   /** When it was closed and recounted, and what was counted. */
   readonly counts: { readonly at: number; readonly cents: number; readonly missingChecks: number }[];
   readonly paid: { in: number; out: number; drop: number };
+  /** The cents of the bags that the thief has taken back and kept. They are part of `cash`, and missing at the count. */
+  keptBags?: number;
 }
 
 /** Who did something, where and when. */
@@ -205,6 +207,7 @@ export class Evening {
     this.now += dice.int(24, 120) * HOUR_MS;
     const actions = [this.sell, this.takeBack, this.takeBack, this.refund, this.refundByOperator, this.moveCash, this.count, this.recount];
     actions.push(this.sellByOperator, this.cancelAfterClosing, this.steal, this.steal);
+    if (dice.chance(0.15)) this.keepBag(this.drawDeed(dice.int(1, 2)));
     for (let count = 0; count < 5; count += 1) {
       this.now += dice.int(2, 15) * MINUTE_MS;
       dice.pick(actions).call(this, this.drawDeed(dice.int(1, 2)));
@@ -282,6 +285,18 @@ export class Evening {
     if (sale.check !== null) sale.check = 'invented';
     if (way === 'edit' && this.dice.chance(0.5)) this.correctPayment(deed, sale, { payment: { kind: 'cash', given: 1_000_000 } });
     if (way === 'float' && this.dice.chance(0.5)) this.moveCash(deed, 'float', float);
+  }
+
+  /** A clerk makes a safe drop. The thief, who is a manager, takes it back and keeps the bag. */
+  private keepBag(honest: Deed): void {
+    const { drawer } = honest;
+    if (drawer.cash < 500) return;
+    this.moveCash(honest, 'drop', 500);
+    const action = { kind: 'take-back', shift: drawer.number, cents: 500, drop: `r${this.requestCount}` };
+    this.run('theft: drop taken back', { op: 'shift', action }, { ...honest, clerk: THIEF });
+    drawer.cash += 500;
+    drawer.paid.drop -= 500;
+    drawer.keptBags = (drawer.keptBags ?? 0) + 500;
   }
 
   /** The thief keeps a customer's cash, and books a check or an invoice. Sometimes he then gets rid of the check, by an edit. */
@@ -545,7 +560,7 @@ export class Evening {
   }
 
   private close({ drawer, ...deed }: Deed): number {
-    drawer.miscount = Math.max(-drawer.cash, this.dice.pick([0, 0, -100, 500])) || 0;
+    drawer.miscount = Math.max(-drawer.cash, this.dice.pick([0, 0, -100, 500]) - (drawer.keptBags ?? 0)) || 0;
     const counted = drawer.cash + drawer.miscount;
     this.run('count', { op: 'shift', action: { kind: 'close', shift: drawer.number, counted, ...this.tickOff(drawer) } }, deed);
     drawer.counts.push({ at: this.now, cents: counted, missingChecks: drawer.checks.missing });

@@ -4,8 +4,10 @@ import type { Refusal, Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
 import { usesDrawer } from '../../../shared/domain/clerks/clerks';
 import { roundToCoins } from '../../../shared/domain/money/money';
+import { listPaybacks } from '../../../shared/domain/money/payback';
 import type { Payment, PaymentDetails } from '../../../shared/domain/money/payment';
-import { computePaymentDetails, computeRefund, computeTakings } from '../../../shared/domain/money/takings';
+import { findCashGiven, isAllCash } from '../../../shared/domain/money/paymentKinds';
+import { computePaymentDetails, computeTakings } from '../../../shared/domain/money/takings';
 
 /** A command in the outbox: the `buy`, a `cancel` of it, or a `payment` that changes it to cash. */
 export interface Step {
@@ -20,7 +22,7 @@ export interface Step {
 }
 
 export type SaleFacts = Pick<SaleView, 'kiosk' | 'clerk' | 'status' | 'total' | 'payment'> & {
-  readonly reversals: readonly Pick<SaleView['reversals'][number], 'kiosk' | 'clerk' | 'total' | 'unpaid'>[];
+  readonly reversals: readonly Pick<SaleView['reversals'][number], 'kiosk' | 'clerk' | 'total' | 'unpaid' | 'cashTaken'>[];
 };
 
 export interface CardFacts {
@@ -75,7 +77,7 @@ function findState(buy: Step | null, cancellation?: Step, change?: Step, sale?: 
   if (buy === null) {
     if (change?.response === null) return 'changing';
     // A manager may have made the same change meanwhile.
-    return change?.response.ok || sale?.payment.kind === 'cash' ? 'done' : 'not_changed';
+    return change?.response.ok || isAllCash(sale?.payment) ? 'done' : 'not_changed';
   }
   if (buy.response?.ok === false) return 'refused';
   if (cancellation !== undefined) return buy.response !== null && cancellation.response?.ok === false ? 'not_cancelled' : 'cancelling';
@@ -85,7 +87,7 @@ function findState(buy: Step | null, cancellation?: Step, change?: Step, sale?: 
 
 /** Reports whether the log would refuse to change a sale's payment to cash. */
 function isLocked(sale: SaleFacts | null): boolean {
-  return sale !== null && sale.reversals.length > 0 && sale.payment.kind !== 'cash';
+  return sale !== null && sale.reversals.length > 0 && !isAllCash(sale.payment);
 }
 
 function describe(sale: SaleFacts, buy: Step | null, change: Step | undefined, isChangeRefused: boolean, currency: string): CardView {
@@ -106,17 +108,16 @@ function describe(sale: SaleFacts, buy: Step | null, change: Step | undefined, i
 }
 
 function toDetails(payment: Payment | undefined, total: number, currency: string): PaymentDetails {
-  const given = payment?.kind === 'split' ? payment.cash : payment?.kind === 'cash' ? payment.given : undefined;
+  const given = findCashGiven(payment);
   return computePaymentDetails(payment?.kind ?? 'cash', given ?? roundToCoins(total, currency), total, currency);
 }
 
-/** Sums the refunds that are not booked to the sale's own drawer. A cancellation always is, and so is a failed payment. */
+/** Sums what was paid back from other drawers than the sale's own. A cancellation never is. */
 function sumRefundsElsewhere(sale: SaleFacts, currency: string): Amounts {
-  let [left, cash, card] = [sale.total, 0, 0];
-  for (const { kiosk, clerk, total, unpaid } of sale.status === 'cancelled' ? [] : sale.reversals) {
-    const refund = computeRefund(sale.payment, left, left - total, currency);
-    left -= total;
-    if (!unpaid && (kiosk !== sale.kiosk || !usesDrawer(clerk, sale))) [cash, card] = [cash + refund.cash, card + refund.card];
+  let [cash, card] = [0, 0];
+  for (const [index, { back }] of sale.status === 'cancelled' ? [] : listPaybacks(sale, currency).entries()) {
+    const { kiosk, clerk } = sale.reversals[index]!;
+    if (kiosk !== sale.kiosk || !usesDrawer(clerk, sale)) [cash, card] = [cash + back.cash, card + back.card];
   }
   return { cash, card };
 }

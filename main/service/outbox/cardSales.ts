@@ -1,4 +1,5 @@
 import { ACTION_STATES, type Amounts } from '../../../shared/api/actions';
+import type { RefundFacts } from '../../../shared/api/refundQuote';
 import type { MutatingRequest } from '../../../shared/api/requests';
 import type { Refusal } from '../../../shared/api/responses';
 import type { SaleRef } from '../../../shared/api/service';
@@ -58,6 +59,17 @@ export class CardSales {
   isUnpaid({ sale, requestId }: Pick<SaleRef, 'sale' | 'requestId'>): boolean {
     const action = this.find(requestId) ?? this.find(sale);
     return action !== undefined && ACTION_STATES[this.assess(action).state].isUnpaid;
+  }
+
+  /** Says what the customer has paid for a sale, if that is not what the log has. */
+  findPaid(id: string): RefundFacts['paid'] {
+    const sale = this.deps.findSale(id);
+    if (sale === null) return null;
+    if (this.isUnpaid({ sale: sale.sale, requestId: sale.requestId })) return 'nothing';
+    const changes = this.outbox
+      .list()
+      .filter((action) => action.op === 'payment' && action.target === sale.sale && this.hasQuestion(action));
+    return changes.some((change) => this.assess(change).state === 'not_changed') ? 'cash' : null;
   }
 
   /** Returns why this kiosk must not give out something of a sale yet, or null. */

@@ -513,7 +513,8 @@ describe('a card sale', () => {
     await actions.acknowledge('b', allVisible, IN_CASH);
     expect([readSaved(), listStates(actions)]).toEqual([[TO_CASH], ['payment changing']]);
     expect([cards.isUnpaid(SALE), cards.findObstacle('8.1', 'money') !== null, cards.hasOpenSale]).toEqual([false, true, true]);
-    const restarted = start(response).actions;
+    const { actions: restarted, cards: restartedCards } = start(response);
+    await expect.poll(() => restartedCards.findPaid('8.1')).toBe(response.ok ? null : 'cash');
     await expect.poll(() => listStates(restarted)).toEqual(states);
     await expect.poll(readSaved).toEqual(response.ok ? [] : [TO_CASH]);
   });

@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import type { MutatingRequest } from '../../../shared/api/requests';
 import type { Command } from '../../../shared/commands';
+import { isAllCash } from '../../../shared/domain/money/paymentKinds';
 import { writeDurably } from '../../io/storage/files';
 
 export const questionsSchema = z.array(z.string());
@@ -38,11 +39,7 @@ export class Questions extends WeakSet<Command> {
 
   /** Returns the id of the request that is cancelled, or of the sale that is changed to cash. */
   findTarget(request: MutatingRequest | Command): string | undefined {
-    return request.op === 'cancel'
-      ? request.target
-      : request.op === 'payment' && request.payment.kind === 'cash'
-        ? request.sale
-        : undefined;
+    return request.op === 'cancel' ? request.target : request.op === 'payment' && isAllCash(request.payment) ? request.sale : undefined;
   }
 
   /** The customer has left, or is paying in cash. */

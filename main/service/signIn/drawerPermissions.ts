@@ -2,7 +2,7 @@ import type { Request } from '../../../shared/api/requests';
 import type { Refusal } from '../../../shared/api/responses';
 import type { Permission } from '../../../shared/constants';
 import type { ClerkView } from '../../../shared/domain/clerks/clerks';
-import { hasCash } from '../../../shared/domain/money/takings';
+import { hasCash } from '../../../shared/domain/money/paymentKinds';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { EngineReader } from '../../core/engine';
 import { refusal } from './refusal';
@@ -21,7 +21,7 @@ export class DrawerPermissions {
   checkOpen(request: Request): Refusal | null {
     if ((request.op !== 'buy' && request.op !== 'void') || this.engine.findOpenShift() !== null) return null;
     if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed'));
-    const sale = request.unpaid ? null : this.engine.shop.sale(request.sale);
+    const sale = request.unpaid && !request.cashTaken ? null : this.engine.shop.sale(request.sale);
     const refundsCash = sale !== null && sale.status === 'live' && hasCash(sale.payment) && sale.total > 0;
     return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer')) : null;
   }

@@ -65,7 +65,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'Cash instead': { ...of(`payment ${CARD_SALE} cash`), isCardAnswer: true },
 
   'undo a sale': of(UNDO, { ...UNDO, sale: PAST_SALE }),
-  refund: of(`void ${CASH_SALE}`, `void ${CARD_SALE} --ticket 2`),
+  refund: of(`void ${CASH_SALE}`, `void ${CARD_SALE} --ticket 2`, { op: 'void', sale: CASH_SALE, restoresHold: true }),
   'refund a used ticket': of(`void ${CASH_SALE} --manager`, { ...UNDO, manager: true }),
   'refund a past game': of(`void ${PAST_SALE}`, `void ${PAST_SALE} --ticket 1`),
   'refund, while the time is in doubt': { ...of(`void ${CASH_SALE}`), isTimeInDoubt: true },
@@ -83,6 +83,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'open a shift': { ...of('shift open 100'), shiftOf: null },
   'pay out': of(PAY_OUT, `${PAY_OUT} --shift 1`),
   'drop cash in the safe': of(DROP, `${DROP} --shift 1`),
+  'take back a safe drop': of('shift take-back 1', 'shift take-back 1 --shift 1'),
   'pay in or close at this kiosk': {
     ...of('shift in 1 --reason coins', 'shift close 0', 'shift close 0 --shift 1'),
     shiftOf: 'bob',

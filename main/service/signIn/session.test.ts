@@ -146,6 +146,7 @@ it('needs no open shift for a cash sale whose payment failed', async () => {
   const refund = { op: 'void', sale: `${shop.applied}.1` } as const;
   expect(await session.authorize(refund, null)).toMatchObject({ reason: 'no_shift' });
   expect(await session.authorize({ ...refund, unpaid: true }, null)).toHaveProperty('request');
+  expect(await session.authorize({ ...refund, unpaid: true, cashTaken: true }, null)).toMatchObject({ reason: 'no_shift' });
 });
 
 describe('a site without clerks', () => {

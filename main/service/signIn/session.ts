@@ -6,6 +6,7 @@ import { type Command, findDefinition } from '../../../shared/commands';
 import type { RequiredPermission } from '../../../shared/commands/definition';
 import { PERMISSIONS, type Permission } from '../../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../../shared/domain/clerks/clerks';
+import { needsManager } from '../../../shared/domain/money/paymentKinds';
 import { type ShiftView, toShiftHeader } from '../../../shared/domain/money/shifts';
 import { AppError, appError, type MessageFields, messageFields } from '../../../shared/i18n/messages';
 import { invariant } from '../../../shared/invariant';
@@ -392,8 +393,7 @@ function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
 }
 
 function describeMissingPermission(request: Request, permission: Permission): MessageFields {
-  if ((request.op === 'buy' || request.op === 'payment') && request.payment?.kind === 'invoice')
-    return messageFields('invoice_needs_manager');
+  if ((request.op === 'buy' || request.op === 'payment') && needsManager(request.payment)) return messageFields('invoice_needs_manager');
   return request.op === 'buy' && request.guest !== undefined
     ? messageFields('comp_needs_manager')
     : messageFields('not_permitted', permission);

@@ -37,16 +37,15 @@ async function open(request: MutatingRequest, sale = makeSale()) {
 }
 
 it.each<[string, MutatingRequest]>([
-  ['Refund of sale 4-1 $5.00 in cash', { ...REFUND, expects: { cash: 500, card: 0 } }],
-  ['Refund of sale 4-1 $7.00 to the card', { ...REFUND, expects: { cash: 0, card: 700 } }],
-  ['Refund of sale 4-1 $5.00 in cash $7.00 to the card', { ...REFUND, expects: { cash: 500, card: 700 } }],
+  ['Refund of sale 4-1 $24.00 in cash', REFUND],
+  ['Take back a safe drop $5.00', { op: 'shift', action: { kind: 'take-back', cents: 500 } }],
   ['Change the payment of sale 4-1 to: Card $24.00', { op: 'payment', sale: '4.1', payment: { kind: 'card' } }],
   ['Open a shift $80.00', { op: 'shift', action: { kind: 'open', float: 8_000 } }],
   ['Correct the starting cash from $100.00 to $80.00', { op: 'shift', action: { kind: 'float', float: 8_000 } }],
   ['Pay in: Bank $3.50', { op: 'shift', action: { kind: 'in', cents: 350, reason: 'Bank' } }],
   [
-    'Refund of sale 4-1 Nothing to give back The payment of $12.50 failed. It comes off the shift of the sale.',
-    { op: 'void', sale: '4.1', unpaid: true, expects: { cash: 1_250, card: 0 } },
+    'Refund of sale 4-1 Nothing to give back The payment of $24.00 failed. It comes off the shift of the sale.',
+    { op: 'void', sale: '4.1', unpaid: true, expects: { cash: 2_400, card: 0 } },
   ],
   ['Pay out: Safe $3.50', { op: 'shift', action: { kind: 'out', cents: 350, reason: 'Safe' } }],
   ['Count and close $99.00', { op: 'shift', action: { kind: 'close', counted: 9_900 } }],
@@ -60,10 +59,12 @@ it.each<[string, MutatingRequest]>([
   expect(texts('.approval-subject')).toEqual([subject]);
 });
 
-it('tells the manager that the cash part of a failed payment goes back', async () => {
-  const sale = makeSale({ shift: 3, payment: { kind: 'split', given: 1_000, change: 0, rounding: 0 } });
-  await open({ ...REFUND, unpaid: true, expects: { cash: 1_000, card: 1_400 } }, sale);
-  expect(texts('.approval-subject').join()).toMatch(/4-1 \$10.00 in cash Give the cash back only .* \$14.00 failed/);
+it.each([
+  [{}, /4-1 \$10.00 in cash \$14.00 to the card$/],
+  [{ unpaid: true, cashTaken: true }, /4-1 \$10.00 in cash The payment of \$14.00 failed/],
+] as const)('tells the manager what goes back of a split payment with %j', async (fields, subject) => {
+  await open({ ...REFUND, ...fields }, makeSale({ shift: 3, payment: { kind: 'split', given: 1_000, change: 0, rounding: 0 } }));
+  expect(texts('.approval-subject').join()).toMatch(subject);
 });
 
 it('sends the request with the chosen manager’s PIN, and asks again after a wrong one', async () => {

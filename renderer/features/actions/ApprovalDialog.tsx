@@ -1,13 +1,13 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { hasAccess } from '../../../shared/api/access';
-import type { ActionView } from '../../../shared/api/actions';
 import { findName } from '../../../shared/api/orderText';
+import { previewPayback, type RefundFacts } from '../../../shared/api/refundQuote';
 import type { PageRequest } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskView, SaleView } from '../../../shared/api/service';
 import type { Approval, RequiredApproval } from '../../../shared/api/session';
 import { hasTakenPlace } from '../../../shared/domain/events/eventTimes';
-import { NO_TAKINGS } from '../../../shared/domain/money/takings';
+import { needsManager } from '../../../shared/domain/money/paymentKinds';
 import { namePayment } from '../../../shared/i18n/checkText';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { call, send } from '../../api/call';
@@ -21,7 +21,7 @@ import { useEffect } from '../../ui/effects';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../../ui/errors';
 import { capitalize, formatMoney, joinFacts } from '../../ui/format';
 import { Kept } from '../../ui/Kept';
-import { describeFailedPayment } from '../sold-tickets/refundDue';
+import { describeFailure } from '../cash/LargeAmount';
 
 interface PinDialogProps {
   readonly requiredPermission: RequiredApproval;
@@ -73,9 +73,9 @@ function Subject({ request }: { request: PageRequest }) {
   const view = useRoute('view').data!;
   const needsSale = request.op === 'payment' || request.op === 'void';
   const { data: sale } = useQuery({ ...routeQuery('sale', 'sale' in request ? request.sale : ''), enabled: needsSale });
-  const actions = useRoute('actions').data?.actions ?? [];
+  const { data: facts } = useQuery({ ...routeQuery('refundFacts', sale?.sale ?? ''), enabled: request.op === 'void' && Boolean(sale) });
   const { data: shift } = useQuery({ ...routeQuery('shiftReport', view.session.shift?.shift ?? 0), enabled: request.op === 'shift' });
-  const [action, ...amounts] = describeRequest(request, view, { sale, actions, oldFloat: shift?.float });
+  const [action, ...amounts] = describeRequest(request, view, { sale, facts, oldFloat: shift?.float });
   if (action === undefined) return null;
   return (
     <p className="approval-subject flex-column" data-testid="approval-subject">
@@ -91,25 +91,22 @@ function Subject({ request }: { request: PageRequest }) {
 function describeRequest(
   request: PageRequest,
   { site, session, events }: KioskView,
-  { sale, actions, oldFloat }: { sale: SaleView | null | undefined; actions: readonly ActionView[]; oldFloat: number | undefined },
+  { sale, facts, oldFloat }: { sale: SaleView | null | undefined; facts: RefundFacts | null | undefined; oldFloat: number | undefined },
 ): readonly string[] {
   const texts = messages.approval.actions;
   const money = (cents: number) => formatMoney(cents, site.currency);
   switch (request.op) {
     case 'void': {
-      const { cash = 0, card = 0 } = request.expects ?? {};
-      const isPast = events.some((one) => request.tickets?.some(({ event }) => event === one.id) && hasTakenPlace(one, getSiteTime()));
+      const isPast = events.some(
+        (one) => (request.tickets ?? sale?.items)?.some(({ event }) => event === one.id) && hasTakenPlace(one, getSiteTime()),
+      );
       const action = joinFacts(texts.refund(request.sale), isPast && messages.voiding.pastShort);
-      if (sale?.payment.reference !== undefined) return [action, namePayment(sale.payment, messages)];
-      if (request.unpaid) {
-        // Whether cash goes back depends on the sale and the amounts, so nothing is claimed without them.
-        if (!sale || !request.expects) return [action, messages.voiding.reasons.payment];
-        const { owed, advice, note } = describeFailedPayment(sale, { ...NO_TAKINGS, ...request.expects }, actions, { site, session });
-        return [action, owed.cash > 0 ? texts.inCash(money(owed.cash)) : messages.voiding.nothing, advice, note].filter(
-          (line) => line !== null,
-        );
-      }
-      return [action, ...(cash > 0 ? [texts.inCash(money(cash))] : []), ...(card > 0 ? [texts.toCard(money(card))] : [])];
+      if (!sale || !facts) return [action];
+      const payback = previewPayback(sale, facts, request);
+      const { cash, card } = payback.back;
+      const amounts = [cash > 0 && texts.inCash(money(cash)), card > 0 && texts.toCard(money(card))].filter((text) => text !== false);
+      const nothing = sale.payment.reference === undefined ? messages.voiding.nothing : namePayment(sale.payment, messages);
+      return [action, ...(amounts.length > 0 ? amounts : [nothing]), ...describeFailure(payback, site.currency)];
     }
     case 'payment':
       return [texts.payment(request.sale, namePayment(request.payment, messages)), ...(sale?.total ? [money(sale.total)] : [])];
@@ -120,13 +117,14 @@ function describeRequest(
         return [messages.shift.steps.float.title, messages.shift.fromTo(money(oldFloat), money(action.float))];
       if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
       if (action.kind === 'drop') return [messages.safeDrop.title, money(action.cents)];
+      if (action.kind === 'take-back') return [messages.safeDrop.takeBack.subject, money(action.cents)];
       return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
     }
     case 'recount':
       return [`${messages.shift.recount.title}, ${messages.shift.numbered(request.shift)}: ${request.reason}`, money(request.counted)];
     case 'buy': {
       const { payment, expects } = request;
-      const invoice = payment?.kind === 'invoice' ? [namePayment(payment, messages), ...(expects ? [money(expects)] : [])] : [];
+      const invoice = payment && needsManager(payment) ? [namePayment(payment, messages), ...(expects ? [money(expects)] : [])] : [];
       if (request.guest === undefined) return invoice;
       const lines = request.items.flatMap(({ n, event, category }) => {
         const price = events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category);

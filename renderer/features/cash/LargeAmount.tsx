@@ -39,6 +39,14 @@ export function RefundDue({ refund, currency, isPlanned }: { refund: Refund; cur
   );
 }
 
+/** Says what a failed payment takes off the books, and what becomes of the sale's earlier refunds. */
+export function describeFailure({ failed = 0, noLongerOwed = 0 }: { failed?: number; noLongerOwed?: number }, currency: string): string[] {
+  return [
+    ...(failed > 0 ? [messages.voiding.unpaid(formatMoney(failed, currency))] : []),
+    ...(noLongerOwed > 0 ? [messages.checks.askBack(formatMoney(noLongerOwed, currency))] : []),
+  ];
+}
+
 /** Shows a toast with the amount of a completed refund. It stays until the next tap. */
 export function showRefundToast(refund: Refund, currency: string, advice?: string | null): void {
   toast(

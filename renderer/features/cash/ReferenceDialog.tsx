@@ -1,5 +1,6 @@
 import { type ComponentProps, useState } from 'react';
 import { isReferencedKind, REFERENCE_LENGTH_MAX, REFERENCED_KINDS, type ReferencedKind } from '../../../shared/domain/money/bankChecks';
+import { isPaper } from '../../../shared/domain/money/paymentKinds';
 import { messages } from '../../messages';
 import { SegmentedControl, TextField, toOptions } from '../../ui/fields';
 import { FormDialog } from '../actions/FormDialog';
@@ -37,7 +38,7 @@ export function ReferenceDialog({ entries: { payment, text, setKind, setText }, 
       />
       <TextField
         label={checks.reference[kind]}
-        hint={kind === 'check' ? checks.hints.check : `${checks.hints.invoice} ${common.nameIsKept}`}
+        hint={isPaper({ kind }) ? checks.hints.check : `${checks.hints.invoice} ${common.nameIsKept}`}
         maxLength={REFERENCE_LENGTH_MAX}
         value={text}
         onValue={setText}

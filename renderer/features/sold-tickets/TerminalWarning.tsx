@@ -1,10 +1,10 @@
 import { useContext } from 'react';
 import type { Amounts } from '../../../shared/api/actions';
 import type { SaleView } from '../../../shared/api/service';
+import { wasCardSale } from '../../../shared/domain/money/takings';
 import { messages } from '../../messages';
 import { KioskIdContext } from '../../ui/errors';
 import { formatMoney } from '../../ui/format';
-import { wasCardSale } from './refundDue';
 
 /** Warns of another kiosk's card sale of which nothing is printed. Only that kiosk knows whether the card was approved. */
 export function TerminalWarning({ sale, className }: { readonly sale: SaleView; readonly className: string }) {

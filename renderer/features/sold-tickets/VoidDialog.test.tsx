@@ -4,19 +4,20 @@ import type { ComponentProps } from 'react';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Amounts } from '../../../shared/api/actions';
 import type { SaleView } from '../../../shared/api/service';
+import type { VoidRequest } from '../../../shared/commands/sales/void.format';
 import { interceptScans } from '../../input/useScan';
 import { messages } from '../../messages';
 import {
   cleanUp,
+  fill,
   isDisabled,
   kiosk,
   makeEvent,
   makeRefund,
+  makeRefundFacts,
   makeRefusal,
   makeSale,
   makeSaleItem,
-  makeSession,
-  makeShift,
   makeView,
   render,
   tap,
@@ -37,11 +38,12 @@ const ITEMS = TICKETS.map(({ number, ...fields }) => makeSaleItem({ ...fields, t
 const SALE = makeSale({ items: ITEMS });
 const ROWS = TICKETS.map(({ number, categoryName }) => `No. ${number} · ${categoryName}`);
 const ALL = ['All 3 tickets', ...ROWS];
+const SCANS_OF_ALL = TICKETS.map(({ event, number }) => ({ sale: '4.1', event, number, secretIndex: 0 }));
 const CONFIRM = /^Refund (the sale|\d tickets?)$/;
 
 const dialog = (props: Partial<ComponentProps<typeof VoidDialog>> = {}) => (
   <>
-    <VoidDialog sale={SALE} view={makeView()} reason="Rain " isUndo onClose={() => {}} {...props} />
+    <VoidDialog sale={SALE} view={makeView()} reason="Rain " scans={SCANS_OF_ALL} onClose={() => {}} {...props} />
     <Toast />
   </>
 );
@@ -78,10 +80,10 @@ it.each([
   ['split', 1_000, ['Wrong tickets'], 'Give back in cash $10.00 and $16.00 at the card terminal', 1_000, 1_600],
   ['split', 1_000, ['Wrong tickets', /Adult/, /Senior/], 'Refund at the card terminal $5.00', 0, 500],
   ['card', 2_600, ['Payment failed'], 'Nothing to give back $0.00', 0, 2_600],
-  ['cash', 2_600, ['Payment failed'], 'Nothing to give back $0.00', 2_600, 0],
+  ['cash', 2_600, ['Payment failed', 'No, not taken'], 'Nothing to give back $0.00', 2_600, 0],
 ] as const)('refunds %s of %i after %s with “%s”', async (kind, given, taps, order, cash, card) => {
   const sale = { ...SALE, payment: { ...SALE.payment, kind, given } };
-  await render(dialog({ sale, reason: ' ' }), { execute: makeRefund(cash, card) });
+  await render(dialog({ sale, reason: ' ' }), { execute: order.startsWith('Nothing') ? makeRefund(0, 0) : makeRefund(cash, card) });
   expect(isDisabled('Choose a reason')).toBe(true);
   await tap(...taps);
   expect(due()).toBe(
@@ -94,23 +96,36 @@ it.each([
 });
 
 it.each([
-  [3, 'Give the cash back only if it was taken.'],
-  [2, 'If the $10.00 in cash was taken, give it back with Pay out, under Shift.'],
-])('gives back the cash part of a sale of shift %i whose card has failed', async (shift, advice) => {
-  const sale = { ...SALE, shift, payment: { ...SALE.payment, kind: 'split', given: 1_000 } } as const;
-  await render(dialog({ sale, view: makeView({ session: makeSession({ shift: makeShift() }) }) }), { execute: makeRefund(0, 0) });
-  await tap('Payment failed');
-  expect(textOf()).toContain(`Refund amount (cash) $10.00 ${advice} The payment of $16.00 failed.`);
-  await tap(CONFIRM);
-  expect(kiosk.calls('execute')).toMatchObject([{ unpaid: true, expects: { cash: 1_000, card: 1_600 } }]);
-  expect(texts('.refund-toast', document.body)).toEqual([`Refund recorded. Give back in cash $10.00 ${advice}`]);
-});
+  ['split', 5, 'Yes, taken', /\(cash\) \$10.00 .* payment of \$16.00 failed/, { unpaid: true, cashTaken: true }],
+  ['split', 5, 'No, not taken', /Nothing to give back .* payment of \$26.00 failed/, { unpaid: true }],
+  ['cash', 4, 'Yes, taken', /\(cash\) \$26.00/, {}],
+  ['split', 4, 'Yes, taken', /\(cash\) \$10.00 .* booked as an ordinary refund/, {}],
+  ['split', 3, 'No, not taken', /booked as an ordinary refund/, {}],
+] as const)(
+  'asks whether the cash of a failed payment was taken: %s, version %i, %s',
+  async (kind, commandsVersion, answer, shown, fields) => {
+    const sale = { ...SALE, payment: { ...SALE.payment, kind, given: kind === 'split' ? 1_000 : 2_600 } };
+    await render(dialog({ sale }), { execute: makeRefund(0, 0), refundFacts: makeRefundFacts({ commandsVersion }) });
+    await tap('Payment failed');
+    expect([isDisabled('Was the cash taken?'), texts('.refund-summary [aria-pressed=true]')]).toEqual([true, []]);
+    await tap(answer);
+    expect(textOf()).toMatch(shown);
+    await tap(CONFIRM);
+    const { unpaid, cashTaken } = kiosk.calls('execute')[0] as VoidRequest;
+    expect({ unpaid, cashTaken }).toEqual(fields);
+  },
+);
 
-it('sends no new field until the update is finished', async () => {
-  const view = makeView();
-  await render(dialog({ view: { ...view, update: { ...view.update, commandsVersion: 3 } } }), { execute: makeRefund(0, 0) });
-  await tap('Payment failed', CONFIRM);
-  expect(kiosk.calls('execute')[0]).not.toHaveProperty('unpaid');
+it.each([
+  [[], 'Payment failed', undefined],
+  [['Payment failed'], 'Payment failed twice', true],
+  [['Payment failed'], 'Rain', undefined],
+])('goes by the button %j, and not by the words “%s”', async (taps, reason, unpaid) => {
+  await render(dialog({ sale: { ...SALE, payment: { ...SALE.payment, kind: 'card' } } }), { execute: makeRefund(0, 0) });
+  await tap(...taps);
+  await fill('Other reason', reason);
+  await tap(CONFIRM);
+  expect((kiosk.calls('execute')[0] as VoidRequest).unpaid).toBe(unpaid);
 });
 
 const scans = (secretIndex: number) => [{ sale: '4.1', event: 'match', number: 2, secretIndex }];
@@ -127,16 +142,16 @@ it.each([
   ['a scan', { scans: scans(0) }, ['No. 2 · Child'], /^$/],
   ['the scan of a replacement', { sale: REPLACED, scans: scans(1) }, ['No. 2 · Child'], /^$/],
   ['the scan of a replaced code', { sale: REPLACED, scans: scans(0) }, [], /no longer valid/],
-  ['a sale with a replaced ticket', { sale: REPLACED, isUndo: true }, ALL, /^Ticket 2 was replaced/],
+  ['a sale with a replaced ticket', { sale: REPLACED, view: BOTH_CANCELLED }, ALL, /^Ticket 2 was replaced/],
 ])('begins with the tickets of %s', async (_name, props, expected, warning) => {
-  await render(dialog({ isUndo: false, ...props }));
+  await render(dialog({ scans: [], ...props }));
   expect(ticked()).toEqual(expected);
   expect(texts('.dialog-warning').join()).toMatch(warning);
 });
 
 it.each([
-  ['nothing', { isUndo: false }, ['No. 2 · Child']],
-  ['an event', { isUndo: false, event: 'cup' }, ROWS.slice(1)],
+  ['nothing', { scans: [] }, ['No. 2 · Child']],
+  ['an event', { scans: [], event: 'cup' }, ROWS.slice(1)],
   ['all', {}, ALL],
 ])('adds a scanned ticket to %s, and no scan unticks', async (_name, props, expected) => {
   await render(dialog(props), { search: { sales: [SALE], next: null, scanned: scans(0)[0]! } });
@@ -155,7 +170,7 @@ it.each([
   ['its old code', scans(0), true],
   ['its new code', scans(1), false],
 ])('refunds a replaced ticket without a manager only against its new code: %s was scanned', async (_name, scans, needsManager) => {
-  await render(dialog({ sale: REPLACED, isUndo: false, scans }), { execute: makeRefund(500, 0) });
+  await render(dialog({ sale: REPLACED, scans }), { execute: makeRefund(500, 0) });
   if (ticked().length === 0) await tap(/^No\. 2 · /);
   await tap(CONFIRM);
   expect(kiosk.calls('execute').map((request) => 'manager' in (request as object))).toEqual([needsManager]);
@@ -163,7 +178,7 @@ it.each([
 
 it('leaves out a refunded ticket, and needs a manager for a used one', async () => {
   const sale = makeSale({ items: [makeSaleItem({ tickets: [1, 2, 3], states: ['void', 'used', 'good'] })] });
-  await render(dialog({ sale }), { execute: makeRefund(2_400, 0) });
+  await render(dialog({ sale, scans: [], event: 'match' }), { execute: makeRefund(2_400, 0) });
   expect(texts('.row-amount')).toEqual(['$24.00', '$12.00 used', '$12.00']);
   expect(texts('.dialog-warning')).toEqual([messages.voiding.used(1)]);
   await tap(CONFIRM);

@@ -2,6 +2,7 @@ import type { ActionView } from '../../../shared/api/actions';
 import type { CartLine, CheckoutState, PendingSale } from '../../../shared/api/checkout';
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { KioskView, SaleView } from '../../../shared/api/service';
+import type { Refund } from '../../../shared/domain/money/takings';
 import type { CompletedSale } from '../saleState';
 import type { Tender } from '../tender';
 
@@ -42,7 +43,7 @@ export type CheckoutEvent =
   | { readonly type: 'confirm'; readonly kind: 'typed' | 'over_hold' }
   | { readonly type: 'name_guest'; readonly guest: string }
   /** This clerk's *Undo* has succeeded. */
-  | { readonly type: 'undone'; readonly sale: string }
+  | { readonly type: 'undone'; readonly sale: string; readonly refund: Refund }
   | { readonly type: 'cancel_card'; readonly id: string }
   /** The view or the time has changed. A lock and a change of clerk arrive this way. */
   | { readonly type: 'view'; readonly view: KioskView; readonly now: number }

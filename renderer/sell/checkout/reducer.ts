@@ -75,7 +75,9 @@ function reduce(state: Checkout, event: CheckoutEvent): Step {
       return submit(state, { ...question.pending, order: { ...question.pending.order, guest: event.guest } });
     case 'undone':
       return [
-        'sold' in sale && sale.sold.sale === event.sale ? { ...state, sale: { kind: 'undone', sold: sale.sold, isOwn: true } } : state,
+        'sold' in sale && sale.sold.sale === event.sale
+          ? { ...state, sale: { kind: 'undone', sold: sale.sold, refund: event.refund } }
+          : state,
       ];
     case 'cancel_card':
       return cancelCard(state, event.id);

@@ -84,6 +84,7 @@ export const importLedger = {
   getMinVersion: ({ history, sale }: ImportCommand) =>
     Math.max(
       history?.reversals.some(({ unpaid }) => unpaid) ? FEATURES.reversals : 1,
+      history?.reversals.some(({ cashTaken }) => cashTaken) ? FEATURES.cashTaken : 1,
       history?.admissions.some(({ byCount }) => byCount) ? FEATURES.countedEntries : 1,
       getPaymentVersion(sale.payment),
       (sale.pickUp ?? history?.handOver) === undefined ? 1 : FEATURES.pickUps,

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { saleIdSchema } from '../../domain/ids';
 import { getPaymentVersion } from '../../domain/money/bankChecks';
 import { type PaymentDetails, paymentSchema } from '../../domain/money/payment';
+import { needsManager } from '../../domain/money/paymentKinds';
 import { type AppliedResult, declareResponse, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
 import { commandFields, requestFields } from '../fields.format';
 
@@ -20,8 +21,7 @@ export interface PaymentResult extends AppliedResult<'payment'> {
 /** Corrects how a sale was paid. This is allowed only while the sale's shift is open. */
 export const payment = {
   op: 'payment',
-  // A change to an invoice needs a manager, because nothing in the drawer shows that an invoice is real.
-  permission: (request: PaymentRequest) => (request.payment.kind === 'invoice' ? 'clerks' : 'void'),
+  permission: (request: PaymentRequest) => (needsManager(request.payment) ? 'clerks' : 'void'),
   refusalPhrase: 'changed',
   getMinVersion: (command: PaymentCommand) => getPaymentVersion(command.payment),
   requestSchema,

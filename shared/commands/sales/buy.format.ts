@@ -6,6 +6,7 @@ import { namesakeFields, type SoldPackage } from '../../domain/events/packageSpe
 import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../../domain/ids';
 import { getPaymentVersion } from '../../domain/money/bankChecks';
 import { centsSchema, type PaymentDetails, paymentSchema } from '../../domain/money/payment';
+import { needsManager } from '../../domain/money/paymentKinds';
 import { type SoldItem, withTicketNumbers } from '../../domain/sales/sales';
 import { FEATURES } from '../../domain/site/features';
 import { nameIdSchema } from '../../domain/site/site';
@@ -116,7 +117,7 @@ export interface BuyResponse extends ResponseTo<BuyResult> {
 
 export const buy = {
   op: 'buy',
-  permission: ({ guest, payment }: BuyRequest) => (guest === undefined && payment?.kind !== 'invoice' ? 'sell' : 'clerks'),
+  permission: ({ guest, payment }: BuyRequest) => (guest === undefined && !needsManager(payment) ? 'sell' : 'clerks'),
   refusalPhrase: 'sold',
   getMinVersion: ({ namesakes, pickUp, host, payment }: BuyCommand) =>
     Math.max(

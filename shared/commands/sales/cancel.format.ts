@@ -13,7 +13,7 @@ import {
 import { commandFields, ownerFields, requestFields } from '../fields.format';
 
 export const restoringFields = {
-  /** Set if what the sale took from a hold returns to that hold. The kiosk sets it for an undo and a cancellation. */
+  /** Set if what the sale took from a hold returns to that hold. The kiosk sets it for an undo and a cancellation, and a late undo asks for it. */
   restoresHold: z.literal(true).optional(),
 };
 

@@ -20,6 +20,9 @@ const fields = {
   undo: z.literal(true).optional(),
   /** Set if the payment failed. Nothing is paid back, and the refund is booked to the sale's own shift, even if that is closed. */
   unpaid: z.literal(true).optional(),
+  /** Set with `unpaid` if the cash was taken. Only the rest has failed then, and the cash goes back from this drawer, as in any refund. */
+  cashTaken: z.literal(true).optional(),
+  ...restoringFields,
   /** The refund amount shown to the clerk, in cents. If the actual amount differs, nothing is refunded. */
   expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
 };
@@ -32,7 +35,6 @@ const requestSchema = z.strictObject({
 const commandSchema = z.strictObject({
   ...fields,
   ...commandFields,
-  ...restoringFields,
   tickets: loggedTicketsSchema.optional(),
   /** The shift whose drawer pays the refund. */
   shift: shiftNumberSchema.optional(),
@@ -49,12 +51,14 @@ export interface VoidResult extends AppliedResult<'void'> {
   readonly total: number;
   /** What the customer gets back. */
   readonly refund: Refund;
-  /** Set if the payment failed, so that `refund` is nothing. */
+  /** Set if the payment failed, so that `refund` is nothing, or only the cash that was taken. */
   readonly unpaid?: true;
   readonly restored?: RestoredHold;
 }
 export interface VoidResponse extends ResponseTo<VoidResult> {
   readonly tickets: readonly number[];
+  /** Set if a check or an invoice has failed after some refunds: the cents that the business office no longer owes for those. */
+  readonly noLongerOwed?: number;
 }
 
 /** Refunds a sale or some of its tickets, printed or not. */
@@ -62,17 +66,19 @@ export const voidSale = {
   op: 'void',
   permission: findRefundPermission,
   refusalPhrase: 'undone',
-  getMinVersion: ({ unpaid, restoresHold }: VoidCommand) => (unpaid || restoresHold ? FEATURES.reversals : 1),
+  getMinVersion: ({ unpaid, cashTaken, restoresHold }: VoidCommand) =>
+    cashTaken ? FEATURES.cashTaken : unpaid || restoresHold ? FEATURES.reversals : 1,
   requestSchema,
   commandSchema,
   response: declareResponse<VoidResponse>(),
   logView: defineLogView({
-    command: ({ sale, tickets, reason, undo, unpaid }: VoidCommand) => ({
+    command: ({ sale, tickets, reason, undo, unpaid, cashTaken }: VoidCommand) => ({
       sale,
       ...(tickets && { n: tickets.length }),
       ...(reason !== undefined && { reason }),
       ...(undo && { undo }),
       ...(unpaid && { unpaid }),
+      ...(cashTaken && { cashTaken }),
     }),
     result: ({ sale, items, total, refund, restored }: VoidResult) => ({
       sale,

@@ -57,13 +57,14 @@ export const visitFactSchema = z.discriminatedUnion('kind', [
   fact('guest', { ...event, ...list, digest: codeDigestSchema }, visit),
 ]);
 
-/** A pay-in, a pay-out or a safe drop. A state has only their sums, so it comes from the history, and is entered as a `shift` command. */
+/** A cash movement. A state has only their sums, so it comes from the history, and is entered as a `shift` command. */
 export const movementSchema = fact(
   'movement',
   { ...shift, requestId: requestIdSchema },
   z.discriminatedUnion('direction', [
     z.strictObject({ ...approvedStamp, direction: z.enum(['in', 'out']), cents: centsSchema.min(1), reason }),
     z.strictObject({ ...approvedStamp, direction: z.literal('drop'), cents: centsSchema.min(1) }),
+    z.strictObject({ ...approvedStamp, direction: z.literal('take-back'), cents: centsSchema.min(1), drop: requestIdSchema }),
   ]),
 );
 
@@ -135,6 +136,7 @@ export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 /** Returns the command version that the log needs to take a fact. */
 export function getFactVersion(fact: Fact | Movement): number {
+  if (fact.kind === 'movement' && fact.value.direction === 'take-back') return FEATURES.dropsTakenBack;
   if (fact.kind === 'movement') return fact.value.direction === 'drop' ? FEATURES.safeDrops : 1;
   if (fact.kind === 'ticketLine') return FEATURES.ticketLine;
   if (fact.kind === 'code' && fact.alias !== undefined) return FEATURES.codeAliases;

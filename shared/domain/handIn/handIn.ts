@@ -25,6 +25,8 @@ export const saleHistorySchema = z.strictObject({
         reason: z.string().max(REASON_LENGTH_MAX).nullable(),
         /** Set for a refund of a sale whose payment failed. */
         unpaid: z.literal(true).optional(),
+        /** Set if its part in cash was paid back all the same, from the drawer of `shift`. */
+        cashTaken: z.literal(true).optional(),
       }),
     )
     .max(MAX_TICKETS_PER_BUY),

@@ -1,4 +1,6 @@
 // Checks and invoices. Amounts are in cents. The page loads this file at start-up, so it must not import schemas.
+
+import { groupBy } from '../groupBy';
 import { FEATURES } from '../site/features';
 import type { PaymentKind } from './money';
 
@@ -35,8 +37,31 @@ export interface DrawerCheck extends ReferencedSale {
   readonly isMissing?: true;
 }
 
-/** A refund of a check or an invoice that no drawer has paid. The time and the clerk are those of the refund. */
+/** Where a check is. It is `inDrawer` until its shift is closed, and `noDrawer` if it was taken without a shift. */
+export type CheckFate = 'inDrawer' | 'tickedOff' | 'missing' | 'handedBack' | 'noDrawer';
+
+/** A sale by check or on invoice, and what has become of it by now. */
+export interface FollowedSale extends ReferencedSale {
+  /** `failed` takes the place of a check's fate, unless the check is missing. An invoice has no other. */
+  readonly fate: CheckFate | 'failed' | null;
+  /** What the business office owes for its refunds. */
+  readonly owed: number;
+}
+
+/**
+ * A refund of a check or an invoice that no drawer has paid. The time and the clerk are those of the refund. If `cents` is negative, the
+ * payment has failed at that time, and its earlier refunds are no longer owed.
+ */
 export type OwedRefund = Omit<ReferencedSale, 'shift'>;
+
+/** Sets the checks with equal numbers together, because one check may have paid for several sales. */
+export function groupChecks<Check extends Pick<ReferencedSale, 'reference' | 'cents'>>(checks: readonly Check[]) {
+  return groupBy(checks, ({ reference }) => reference).map((sales) => ({
+    reference: sales[0]!.reference,
+    sales,
+    cents: sales.reduce((sum, { cents }) => sum + cents, 0),
+  }));
+}
 
 /** The checks of a drawer, as they were ticked off. */
 export interface CheckCount {

@@ -34,8 +34,10 @@ export interface ShiftTotals {
   readonly back: TotalsByPaymentKind;
   readonly cashIn: number;
   readonly cashOut: number;
-  /** The sum of the safe drops. Omitted if there are none. */
+  /** What is in the safe: the safe drops, less those that were taken back. Omitted if it is 0. */
   readonly drops?: number | undefined;
+  /** The sum of the safe drops that were taken back. Omitted if there are none. */
+  readonly dropsBack?: number | undefined;
   /** The net amount that cash rounding added to the drawer. It may be negative. */
   readonly rounding: number;
 }
@@ -175,20 +177,42 @@ export interface Cancellation extends Pick<CashMovement, 'at' | 'clerk' | 'appro
 /** The fields that identify a shift. They include no amounts. */
 export type ShiftHeader = Pick<ShiftView, 'shift' | 'kiosk' | 'clerk' | 'openedAt'>;
 
-/** Cash that was paid into a drawer or out of it, or was dropped in the safe. */
+/** Cash that was paid into a drawer or out of it, was dropped in the safe, or was taken back from there. */
 export interface CashMovement {
-  readonly kind: 'in' | 'out' | 'drop';
+  readonly kind: 'in' | 'out' | 'drop' | 'take-back';
   /** The amount, which is positive for every kind. */
   readonly cents: number;
-  /** Empty for a safe drop. */
+  /** Empty for a movement of the safe. */
   readonly reason: string;
-  /** Set for a safe drop, whose slip is asked for by it. */
+  /** Set for a movement of the safe, whose slip is asked for by it. One that was handed in keeps the id that it had in its own log. */
   readonly requestId?: string;
+  /** The request id of the safe drop that this takes back. */
+  readonly drop?: string;
   /** The time, in ms since 1970. */
   readonly at: number;
   readonly clerk: string;
   /** The manager who approved the movement with a PIN, or null if no approval was needed. */
   readonly approver: string | null;
+}
+
+/** A safe drop that a manager has taken back. `drop` is its request id, and the time and the names are those of taking it back. */
+export interface DropTakenBack extends Pick<CashMovement, 'cents' | 'at' | 'clerk' | 'approver'> {
+  readonly shift: number;
+  readonly drop: string;
+}
+
+export function isSafeMovement(kind: CashMovement['kind']): kind is 'drop' | 'take-back' {
+  return kind === 'drop' || kind === 'take-back';
+}
+
+/** Returns the cents that a movement adds to its drawer. They are negative if it takes cash out. */
+export function toDrawerChange({ kind, cents }: Pick<CashMovement, 'kind' | 'cents'>): number {
+  return kind === 'in' || kind === 'take-back' ? cents : -cents;
+}
+
+/** Returns the safe drops that have not been taken back. */
+export function listDropsInSafe(movements: readonly CashMovement[]): CashMovement[] {
+  return movements.filter(({ kind, requestId }) => kind === 'drop' && !movements.some(({ drop }) => drop === requestId));
 }
 
 /** An X or Z report: a shift with its corrections, undos, refunds, cancellations, pay-ins and pay-outs, oldest first. */

@@ -1,6 +1,7 @@
 // The page loads this file at start-up, so it must not import schemas.
 import { type PaymentKind, roundToCoins } from './money';
 import type { PaymentDetails } from './payment';
+import { hasCash, isAllCash, isFree, PAYMENT_RULES } from './paymentKinds';
 
 /** The ways in which money comes in. Only `cash` is cash, and only `card` goes through the terminal. */
 export const TENDERS = ['cash', 'card', 'check', 'invoice'] as const;
@@ -10,16 +11,6 @@ export type TenderKind = (typeof TENDERS)[number];
 export type Takings = Readonly<Record<TenderKind | 'rounding', number>>;
 
 export const NO_TAKINGS: Takings = { cash: 0, card: 0, check: 0, invoice: 0, rounding: 0 };
-
-/** Where each kind of payment puts the part of a total that is not paid in cash. The compiler asks for the row of a new kind. */
-const NON_CASH_TENDERS = {
-  cash: null,
-  free: null,
-  card: 'card',
-  split: 'card',
-  check: 'check',
-  invoice: 'invoice',
-} as const satisfies Record<PaymentKind, TenderKind | null>;
 
 export function addTakings(a: Takings, b: Takings, sign: 1 | -1 = 1): Takings {
   return {
@@ -36,19 +27,28 @@ export function sumPrice(takings: Takings): number {
   return TENDERS.reduce((sum, tender) => sum + takings[tender], 0) - takings.rounding;
 }
 
-/** Reports whether all or part of a payment goes through the card terminal. */
-export function usesCard(payment: { readonly kind: PaymentKind } | undefined): boolean {
-  return payment !== undefined && NON_CASH_TENDERS[payment.kind] === 'card';
+/** Returns all the money of some takings. */
+export function sumMoney(takings: Takings): number {
+  return sumPrice(takings) + takings.rounding;
 }
 
-/** Reports whether all or part of a payment is cash. */
-export function hasCash({ kind }: { readonly kind: PaymentKind }): boolean {
-  return NON_CASH_TENDERS[kind] !== kind;
+/** Reports whether all or part of a payment goes through the card terminal. */
+export function usesCard(payment: { readonly kind: PaymentKind } | undefined): boolean {
+  return payment !== undefined && PAYMENT_RULES[payment.kind].rest === 'card';
+}
+
+/** Reports whether a sale was made for a card, even if it was then paid in another way. */
+export function wasCardSale(sale: {
+  readonly payment: PaymentDetails;
+  readonly corrections?: readonly { readonly from: PaymentKind }[];
+}): boolean {
+  const first = sale.corrections?.[0];
+  return usesCard(sale.payment) || usesCard(first && { kind: first.from });
 }
 
 /** Splits a total in cents into the amounts that were taken in each way. */
 export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'given'>, total: number, currency: string): Takings {
-  const tender = NON_CASH_TENDERS[kind];
+  const tender = PAYMENT_RULES[kind].rest;
   if (tender !== null && !hasCash({ kind })) return { ...NO_TAKINGS, [tender]: total };
   if (tender !== null && total > given) return { ...NO_TAKINGS, cash: given, [tender]: total - given };
   const cash = roundToCoins(total, currency);
@@ -64,7 +64,7 @@ export function allocatePayment(
   const total = lines.reduce((sum, { cents }) => sum + cents, 0);
   const takings = computeTakings(paid, total, currency);
   const firstPaidIndex = lines.findIndex(({ cents }) => cents > 0);
-  const tender = NON_CASH_TENDERS[paid.kind];
+  const tender = PAYMENT_RULES[paid.kind].rest;
   let cashLeft = takings.cash - takings.rounding;
   return lines.map(({ cents }, index) => {
     const [cash, rounding] = [Math.min(cents, cashLeft), index === firstPaidIndex ? takings.rounding : 0];
@@ -92,7 +92,12 @@ export function computePaymentDetails(
   reference?: string,
 ): PaymentDetails {
   const { cash, rounding } = computeTakings({ kind, given }, total, currency);
-  const details = { kind, given: hasCash({ kind }) ? given : total, change: kind === 'cash' ? given - cash : 0, rounding };
+  const details = {
+    kind,
+    given: hasCash({ kind }) || isFree({ kind }) ? given : total,
+    change: isAllCash({ kind }) ? given - cash : 0,
+    rounding,
+  };
   return reference === undefined ? details : { ...details, reference };
 }
 
@@ -107,9 +112,3 @@ export interface Refund extends Pick<Takings, 'cash' | 'card' | 'rounding'> {
 }
 
 export const NO_REFUND: Refund = { cash: 0, card: 0, rounding: 0 };
-
-/** Returns how refunded takings go back to the customer. `isCheckAtHand` says that they are a whole check that can be handed back. */
-export function toPaidBack({ cash, card, check, invoice, rounding }: Takings, isCheckAtHand = false): Refund {
-  if (isCheckAtHand && check > 0) return { ...NO_REFUND, check };
-  return { cash, card, rounding, ...(check + invoice > 0 && { owed: check + invoice }) };
-}

@@ -43,6 +43,10 @@ export const FEATURES = {
   mergeDetails: 5,
   /** A site can print a line of its own on its tickets. */
   ticketLine: 5,
+  /** A failed payment can say that its cash was taken. */
+  cashTaken: 5,
+  /** A manager can take back a safe drop. */
+  dropsTakenBack: 5,
 } as const;
 
 export type Feature = keyof typeof FEATURES;

@@ -16,5 +16,7 @@ export const checkErrors = {
   too_many_checks: (max) => `eine Schicht nimmt höchstens ${max} Schecks; sie abschließen und eine neue öffnen`,
   checks_not_ticked: (references) =>
     `in der Kasse sollten diese Schecks sein: ${references}; die vorhandenen mit --checks nennen oder --checks none angeben`,
+  check_too_seldom: (reference, sales) =>
+    `der Scheck ${reference} ist für mehrere Verkäufe gebucht; statt seiner Nummer jeden Verkauf nennen, den er bezahlt: ${sales}`,
   unknown_check: (name, shift) => `Schicht ${shift} hat den Scheck ${name} nicht oder nicht so oft; in ihrem Bericht nachsehen`,
 } satisfies Partial<Catalogue['errors']>;

@@ -10,6 +10,22 @@ export const safeDrop: Catalogue['safeDrop'] = {
   approvedBy: 'Genehmigt von',
   witnessedBy: 'Bezeugt von',
   keep: 'Diesen Beleg unterschreiben und mit dem Geld in die Tasche legen.',
+  takenBack: 'Abschöpfung zurückgenommen',
+  takenBackPlural: 'Zurückgenommene Abschöpfungen',
+  takenBackOf: (amount, manager) => `Abschöpfung von ${amount} zurückgenommen von ${manager}`,
+  takeBack: {
+    open: 'Zurücknehmen …',
+    title: (amount) => `Abschöpfung von ${amount} zurücknehmen?`,
+    text: (amount) =>
+      `Der Sollbestand der Kasse steigt dann um ${amount}. Legen Sie Geld aus der Tasche zurück in die Kasse. Das braucht die Leitung, und ein Beleg zum Unterschreiben wird gedruckt.`,
+    confirm: 'Zurücknehmen',
+    subject: 'Eine Abschöpfung zurücknehmen',
+    done: (amount) => `Die Abschöpfung von ${amount} ist zurückgenommen.`,
+    logged: (amount) => `Abschöpfung von ${amount} zurückgenommen`,
+    by: 'Zurückgenommen von',
+    inDrawer: 'Das Geld ist in der Kasse',
+    keep: 'Nur unterschreiben, wenn das Geld in der Kasse ist. Diesen Beleg beim Z-Bericht aufbewahren.',
+  },
 };
 
 export const deposit: Catalogue['deposit'] = {
@@ -37,6 +53,6 @@ export const deposit: Catalogue['deposit'] = {
   csv: {
     shift: 'Einzahlung nach Schicht',
     check: 'Scheck zur Einzahlung',
-    movements: { in: 'Einlage', out: 'Entnahme', drop: 'Abschöpfung' },
+    movements: { in: 'Einlage', out: 'Entnahme', drop: 'Abschöpfung', 'take-back': 'Abschöpfung zurückgenommen' },
   },
 };

@@ -243,7 +243,7 @@ export const errors: Catalogue['errors'] = {
   lost_edits: () =>
     'Folgende Verkäufe werden mit ihrer korrigierten Zahlung übernommen, aber die Berichte können diese Korrekturen nicht zeigen; nichts wiederholen, und sie für die Buchhaltung notieren',
   lost_payment: (sale, total, to, cash, clerk) =>
-    `Verkauf ${sale}, ${total}: Zahlung dort von ${clerk} korrigiert auf ${to === 'split' ? `${cash} bar und den Rest mit Karte` : nameKind(to)}`,
+    `Verkauf ${sale}, ${total}: Zahlung dort von ${clerk} korrigiert auf ${cash ? `${cash} bar und den Rest mit Karte` : nameKind(to)}`,
   lost_perhaps: (note) => `vielleicht geschehen, daher erst an der Kasse nachfragen: ${formatMessage(note)}`,
   passes_stopped: (added, refunded, why) =>
     `der Import wurde unterbrochen (Tickets angelegt: ${added}, erstattet: ${refunded}): ${formatMessage(why)}. Danach die Datei erneut importieren; es kommt nur hinzu, was fehlt`,

@@ -86,6 +86,7 @@ export const handInErrors = {
   lost_movement: (shift, kiosk, direction, amount, reason) =>
     `Schicht ${shift}, Kiosk ${kiosk}: ${direction === 'in' ? 'Einlage' : 'Entnahme'} von ${amount} (${reason})`,
   lost_drop: (shift, kiosk, amount) => `Schicht ${shift}, Kiosk ${kiosk}: ${amount} in den Tresor`,
+  lost_take_back: (shift, kiosk, amount) => `Schicht ${shift}, Kiosk ${kiosk}: Abschöpfung von ${amount} zurückgenommen`,
   lost_starting_cash: (shift, kiosk, amount) => `Schicht ${shift}, Kiosk ${kiosk}: Anfangsbestand ${amount}`,
   lost_count: (shift, kiosk, counted, isRecount) =>
     `Schicht ${shift}, Kiosk ${kiosk}: ${isRecount ? 'nachgezählt' : 'abgeschlossen'}, mit ${counted} in der Kasse`,

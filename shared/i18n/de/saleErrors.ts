@@ -41,6 +41,7 @@ export const saleErrors = {
   days_reversed: () => 'der letzte Tag liegt vor dem ersten; zuerst den früheren Tag angeben',
   drawer_short: () => 'so viel Bargeld ist nicht in der Kasse; nachzählen oder weniger entnehmen',
   refund_short: () => 'für diese Erstattung ist nicht genug Bargeld in der Kasse; Geld einlegen oder an einer anderen Kasse erstatten',
+  no_such_drop: (shift) => `Schicht ${shift} hat keine solche Abschöpfung, oder sie ist schon zurückgenommen; in ihrem Bericht nachsehen`,
   float_spent: () => 'mit so wenig Anfangsbestand hätte die Kasse nicht auszahlen können, was sie ausgezahlt hat; den Betrag prüfen',
   shift_open_already: () => 'an diesem Kiosk ist schon eine Schicht offen; darin weiterarbeiten oder sie zuerst abschließen',
   unknown_shift: (shift) => `die Schicht ${shift} gibt es nicht; bitte eine öffnen`,

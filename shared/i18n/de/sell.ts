@@ -119,7 +119,6 @@ export const payment: Catalogue['payment'] = {
   checkFirst: 'Vielleicht ist schon bezahlt: das Terminal prüfen und nachfragen.',
   noCashNow: 'Nach einer Erstattung lässt sich dieser Verkauf nicht bar bezahlen. Dafür abbrechen und neu verkaufen.',
   onlyIfCharged: 'Nur auf die Karte erstatten, wenn sie belastet wurde.',
-  onlyIfTaken: 'Das Bargeld nur zurückgeben, wenn es kassiert wurde.',
   changeElsewhere: (sale, cash) =>
     `Verkauf ${formatId(sale)} ist mit ${cash} bar bezahlt, und dieser Kiosk kann das jetzt nicht buchen. An einem anderen Kiosk prüfen und dort die Zahlart ändern.`,
   excess: {
@@ -196,6 +195,7 @@ export const result: Catalogue['result'] = {
   undo: 'Stornieren …',
   undoTitle: (id) => `Verkauf ${formatId(id)} stornieren?`,
   undoUsed: 'Gäste dieses Verkaufs sind eingelassen. Zuerst den Einlass widerrufen, sonst muss die Leitung zustimmen.',
+  undoLate: 'Die Minute für ein Storno ist vorbei, daher wird dies als Erstattung gebucht.',
   confirmUndo: 'Verkauf stornieren',
   undone: 'Storniert',
   undoneText: 'Gedruckte Tickets einziehen. Sie sind nicht mehr gültig.',

@@ -1,3 +1,5 @@
+import { pluralize } from '../pluralize';
+
 export const checks = {
   other: 'Check or invoice',
   reference: { check: 'Check number', invoice: 'Who is billed' },
@@ -14,7 +16,9 @@ export const checks = {
   tickOffHint: (amount: string) => `Not ticked off, and so short: ${amount}`,
   allThere: 'All checks are there.',
   ticked: (n: number, all: number) => `Checks: ${n} of ${all}`,
+  together: (reference: string, n: number) => `Check ${reference}, ${pluralize(n, 'sale')} together`,
   missing: 'missing',
+  missingOf: (reference: string, amount: string, clerk: string) => `check ${reference} of ${amount} is missing, taken by ${clerk}`,
   missingChecks: 'Missing checks',
   foundChecks: 'Checks in the drawer',
 
@@ -24,10 +28,26 @@ export const checks = {
   plannedHandBack: 'Check to hand back',
   owed: 'Owed by the business office',
   owedHint: 'Pay nothing from the drawer.',
+  noLongerOwed: 'No longer owed',
+  askBack: (amount: string) =>
+    `The ${amount} that was refunded earlier is no longer owed. If the business office has paid it, ask for it back.`,
 
   table: {
     title: 'Checks and invoices',
     reference: 'Reference',
+    fate: 'Status',
+    fates: {
+      inDrawer: 'in the drawer',
+      tickedOff: 'ticked off',
+      missing: 'missing',
+      handedBack: 'handed back',
+      noDrawer: 'in no drawer',
+      failed: 'payment failed',
+    },
+    refunded: (amount: string) => `${amount} refunded`,
+    askBack: 'The payment has failed. Ask for this amount back if it was paid.',
+    taken: 'Checks taken, less those handed back',
+    kept: 'Checks refunded or bounced, and not handed back',
     hint: 'As they were sold, before refunds. The bank should have each check, and the business office each invoice.',
     owedHint: 'These refunds were paid from no drawer, and change no deposit. For an invoice, the business office bills that much less.',
     csv: { referenced: 'check or invoice', owed: 'owed by the business office' },

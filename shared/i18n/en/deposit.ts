@@ -12,6 +12,22 @@ export const safeDrop = {
   /** Stands above an empty line if the clerk has needed no approval. */
   witnessedBy: 'Witnessed by',
   keep: 'Sign this slip, and put it into the bag with the cash.',
+  takenBack: 'Safe drop taken back',
+  takenBackPlural: 'Safe drops taken back',
+  takenBackOf: (amount: string, manager: string) => `safe drop of ${amount} taken back by ${manager}`,
+  takeBack: {
+    open: 'Take back …',
+    title: (amount: string) => `Take back the safe drop of ${amount}?`,
+    text: (amount: string) =>
+      `The drawer is then expected to have ${amount} more. Put any cash from the bag back into it. This needs a manager, and a slip prints for the clerk to sign.`,
+    confirm: 'Take it back',
+    subject: 'Take back a safe drop',
+    done: (amount: string) => `The safe drop of ${amount} is taken back.`,
+    logged: (amount: string) => `Safe drop of ${amount} taken back`,
+    by: 'Taken back by',
+    inDrawer: 'The cash is in the drawer',
+    keep: 'Sign only if the cash is in the drawer. Keep this slip with the Z report.',
+  },
 };
 
 export const deposit = {
@@ -35,5 +51,9 @@ export const deposit = {
   signature: 'name, date and signature',
   missing: (checks: string) => `Missing, and not in this deposit: ${checks}.`,
   others: (shifts: string) => `Still open or closed in another period, and so in another deposit: ${shifts}.`,
-  csv: { shift: 'deposit by shift', check: 'check to deposit', movements: { in: 'pay-in', out: 'pay-out', drop: 'safe drop' } },
+  csv: {
+    shift: 'deposit by shift',
+    check: 'check to deposit',
+    movements: { in: 'pay-in', out: 'pay-out', drop: 'safe drop', 'take-back': 'safe drop taken back' },
+  },
 };

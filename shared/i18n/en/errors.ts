@@ -268,7 +268,7 @@ export const errors = {
   lost_edits: () =>
     "the following sales are entered with their edited payments, but the reports can't show those edits; repeat nothing, and note them for the treasurer",
   lost_payment: (sale: string, total: string, to: string, cash: string, clerk: string) =>
-    `sale ${formatId(sale)}, ${total}: payment edited there by ${clerk}, to ${to === 'split' ? `${cash} in cash and the rest by card` : to}`,
+    `sale ${formatId(sale)}, ${total}: payment edited there by ${clerk}, to ${cash ? `${cash} in cash and the rest by card` : to}`,
   lost_perhaps: (note: LocalizedMessage): string => `may have happened, so ask the clerk first: ${formatMessage(note)}`,
   passes_stopped: (added: number, refunded: number, why: LocalizedMessage): string =>
     `the import has stopped (tickets added: ${added}, refunded: ${refunded}): ${formatMessage(why)}. Then import the file again, which adds only what is missing`,

@@ -88,6 +88,7 @@ export const handInErrors = {
   lost_movement: (shift: number, kiosk: number, direction: 'in' | 'out', amount: string, reason: string) =>
     `shift ${shift}, kiosk ${kiosk}: paid ${direction === 'in' ? 'in' : 'out'} ${amount} (${reason})`,
   lost_drop: (shift: number, kiosk: number, amount: string) => `shift ${shift}, kiosk ${kiosk}: safe drop of ${amount}`,
+  lost_take_back: (shift: number, kiosk: number, amount: string) => `shift ${shift}, kiosk ${kiosk}: safe drop of ${amount} taken back`,
   lost_starting_cash: (shift: number, kiosk: number, amount: string) => `shift ${shift}, kiosk ${kiosk}: starting cash of ${amount}`,
   lost_count: (shift: number, kiosk: number, counted: string, isRecount: boolean) =>
     `shift ${shift}, kiosk ${kiosk}: ${isRecount ? 'recounted' : 'closed'}, with ${counted} in the drawer`,

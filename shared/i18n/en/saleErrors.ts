@@ -41,6 +41,7 @@ export const saleErrors = {
   days_reversed: () => 'the last day is before the first; name the earlier day first',
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
+  no_such_drop: (shift: number) => `shift ${shift} has no such safe drop, or it was taken back already; look at its report`,
   float_spent: () => 'with so little starting cash, the drawer could not have paid what it has paid; check the amount',
   shift_open_already: () => 'a shift is already open at this kiosk; use that one, or count and close it first',
   unknown_shift: (shift: number) => `there is no shift ${shift}; open one`,

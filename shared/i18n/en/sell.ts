@@ -123,7 +123,6 @@ export const payment = {
   checkFirst: 'It may be paid already: check the terminal, and ask the customer.',
   noCashNow: 'After a refund, this sale can’t be paid in cash. For that, cancel it and sell again.',
   onlyIfCharged: 'Refund the card only if it was charged.',
-  onlyIfTaken: 'Give the cash back only if it was taken.',
   changeElsewhere: (sale: string, cash: string) =>
     `Sale ${formatId(sale)} is paid with ${cash} in cash, and this kiosk can’t record that now. Check it at another kiosk, and use Edit payment there.`,
   excess: {
@@ -200,6 +199,7 @@ export const result = {
   undo: 'Undo sale …',
   undoTitle: (id: string) => `Undo sale ${formatId(id)}?`,
   undoUsed: 'Guests of this sale are checked in. Undo their check-in first, or a manager must approve.',
+  undoLate: 'The minute for an undo is over, so this is booked as a refund.',
   confirmUndo: 'Undo the sale',
   undone: 'Undone',
   undoneText: 'The tickets are no longer valid. Take back any that were printed.',

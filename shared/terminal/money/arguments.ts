@@ -1,6 +1,7 @@
 import { isReferencedKind, REFERENCE_LENGTH_MAX, REFERENCED_KINDS } from '../../domain/money/bankChecks';
 import { formatPlainAmount } from '../../domain/money/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../../domain/money/payment';
+import { isPaper } from '../../domain/money/paymentKinds';
 import { type MoneyFormat, parseMoney } from '../../i18n/formatters';
 import { FormatRequiredError, ParseError } from '../parsing';
 import { quote } from '../typedText';
@@ -31,7 +32,9 @@ export function parsePaymentKind(text: string, site: MoneyFormat | null, referen
   const referenced = text.toLowerCase();
   if (isReferencedKind(referenced)) {
     if (reference !== undefined) return { kind: referenced, reference };
-    throw new ParseError(referenced === 'check' ? "give the check's number: --reference 1042" : 'say who is billed: --reference TEXT');
+    throw new ParseError(
+      isPaper({ kind: referenced }) ? "give the check's number: --reference 1042" : 'say who is billed: --reference TEXT',
+    );
   }
   if (reference !== undefined) throw new ParseError('--reference is for a check or an invoice; leave it out, or pay in one of these ways');
   const [, cashPart] = /^cash=(.*),card$/i.exec(text) ?? [];

@@ -2,6 +2,8 @@ import type { ResponseTo } from '../../commands/definition';
 import type { PaymentRequest, PaymentResult } from '../../commands/money/payment.format';
 import { isReferencedKind } from '../../domain/money/bankChecks';
 import type { PaymentDetails } from '../../domain/money/payment';
+import { isPaper, isPartlyCash } from '../../domain/money/paymentKinds';
+import { usesCard } from '../../domain/money/takings';
 import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
 import { formatId } from '../../i18n/ticketText';
 import type { CommandWords } from '../definition';
@@ -32,9 +34,9 @@ export const paymentWords = {
 
 /** Describes a payment as a suffix for a line of text. Returns an empty string if the exact amount was paid in cash. */
 export function formatPayment({ kind, given, change, rounding, reference }: PaymentDetails, total: number, site: MoneyFormat): string {
-  if (isReferencedKind(kind)) return ` ${kind === 'check' ? 'by check' : 'on invoice to'} ${reference}`;
-  if (kind === 'card') return ' by card';
-  if (kind === 'split') return ` (${formatMoney(given, site)} in cash, ${formatMoney(total - given, site)} by card)`;
+  if (isReferencedKind(kind)) return ` ${isPaper({ kind }) ? 'by check' : 'on invoice to'} ${reference}`;
+  if (isPartlyCash({ kind })) return ` (${formatMoney(given, site)} in cash, ${formatMoney(total - given, site)} by card)`;
+  if (usesCard({ kind })) return ' by card';
   const roundedCashText = rounding === 0 ? '' : `, in cash ${formatMoney(given - change, site)}`;
   return change === 0 ? roundedCashText : `${roundedCashText} (${formatMoney(given, site)} given, ${formatMoney(change, site)} back)`;
 }

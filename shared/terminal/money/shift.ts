@@ -27,6 +27,7 @@ export const shiftWords = {
     { usage: 'shift close <money> --checks NUMBER,...|none', description: 'also tick off the checks that are there; any other is short' },
     { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
     { usage: 'shift drop <money> [--shift N]', description: 'cash taken to the safe, for the deposit' },
+    { usage: 'shift take-back <money> [--shift N]', description: 'take back the latest safe drop of that amount' },
   ],
   parse([kind, ...words], site): ShiftRequest {
     switch (kind) {
@@ -58,14 +59,23 @@ export const shiftWords = {
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');
         return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents, reason }, ...parseCommonOptions(options) };
       }
-      case 'drop': {
+      case 'drop':
+      case 'take-back': {
         const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
-        const cents = parseCash(positional, 'say how much goes to the safe: shift drop <money>', site);
+        const cents = parseCash(
+          positional,
+          kind === 'drop'
+            ? 'say how much goes to the safe: shift drop <money>'
+            : 'say the amount of the safe drop: shift take-back <money>',
+          site,
+        );
         if (cents === 0) throw new ParseError('the amount must not be 0');
         return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents }, ...parseCommonOptions(options) };
       }
       default:
-        throw new ParseError(`say what to do with the drawer: shift open|float|close|in|out|drop <money>${formatUnexpectedWord(kind)}`);
+        throw new ParseError(
+          `say what to do with the drawer: shift open|float|close|in|out|drop|take-back <money>${formatUnexpectedWord(kind)}`,
+        );
     }
   },
   formatResponse({ shift: number, expected, closed }: ShiftResponse, site) {

@@ -1,6 +1,13 @@
 import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest, type ShiftsResponse } from '../../commands/money/shifts';
 import { SHIFT_NUMBER_MAX } from '../../domain/ids';
-import { type CashMovement, type Correction, getLatestCount, type ShiftReport, sumSinceClosing } from '../../domain/money/shifts';
+import {
+  type CashMovement,
+  type Correction,
+  getLatestCount,
+  isSafeMovement,
+  type ShiftReport,
+  sumSinceClosing,
+} from '../../domain/money/shifts';
 import { formatClockTime, formatMoney, type SiteFormat } from '../../i18n/formatters';
 import { formatId, formatZNumber } from '../../i18n/ticketText';
 import type { CommandWords } from '../definition';
@@ -43,18 +50,19 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
   const formatCorrection = ({ sale, from, to }: Correction) =>
     sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${formatId(sale)} from ${from} to ${to}`;
   const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
+  const { drops = 0, dropsBack = 0 } = totals;
   const cashSince = closed === null ? 0 : sumSinceClosing(closed, 'cash');
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${formatZNumber(closed)}`}: ${formatAmount(expected)} expected${count}`,
-    `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out${totals.drops ? `, ${formatAmount(totals.drops)} dropped in the safe` : ''}`,
+    `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out${drops + dropsBack ? `, ${formatAmount(drops + dropsBack)} dropped in the safe` : ''}${dropsBack ? `, ${formatAmount(dropsBack)} of it taken back` : ''}`,
     ...(lastCount === null || lastCount === float
       ? []
       : [`  started with ${formatAmount(Math.abs(float - lastCount))} ${float < lastCount ? 'less' : 'more'} than the last count`]),
     ...(cancelled?.sales ? [`  cancelled card sales: ${cancelled.sales}, ${formatAmount(cancelled.cents)}`] : []),
     ...formatCheckLines(report, site),
     ...movements.map((entry) =>
-      entry.kind === 'drop'
-        ? `  ${formatTime(entry.at)} safe drop of ${formatAmount(entry.cents)} ${formatAuthor(entry)}`
+      isSafeMovement(entry.kind)
+        ? `  ${formatTime(entry.at)} safe drop of ${formatAmount(entry.cents)}${entry.kind === 'drop' ? '' : ' taken back'} ${formatAuthor(entry)}`
         : `  ${formatTime(entry.at)} paid ${entry.kind} ${formatAmount(entry.cents)} ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,
     ),
     ...corrections.map((entry) => `  ${formatTime(entry.at)} corrected ${formatCorrection(entry)} ${formatAuthor(entry)}`),

@@ -3,6 +3,7 @@ import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from
 import { PACKAGE_PREFIX, toPackageId } from '../../domain/events/packages';
 import { isGeneratedRequestId } from '../../domain/ids';
 import type { Payment } from '../../domain/money/payment';
+import { isAllCash } from '../../domain/money/paymentKinds';
 import type { TicketNumbers } from '../../domain/reserves/reserves';
 import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
 import { formatId, formatTickets } from '../../i18n/ticketText';
@@ -125,7 +126,7 @@ function parsePayment(options: Options, site: MoneyFormat | null): Payment | und
   const payment = parseOptional(options.get('pay') ?? (reference && 'cash'), (text) => parsePaymentKind(text, site, reference));
   const given = options.get('given');
   if (given === undefined) return payment;
-  if (payment !== undefined && payment.kind !== 'cash')
+  if (payment !== undefined && !isAllCash(payment))
     throw new ParseError(`--given is for cash; leave it out, or --pay ${options.get('pay')}`);
   return { kind: 'cash', given: parseAmount(given, '--given', site) };
 }

@@ -15,11 +15,12 @@ export const voidWords = {
       usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--reason TEXT]',
       description: 'refund a sale, such as 12-1, or some of its tickets; --manager: also used ones',
     },
-    { usage: 'void <sale> --payment-failed', description: 'its own shift expects less; only the cash part of a card sale goes back' },
+    { usage: 'void <sale> --payment-failed', description: 'nothing was paid, and nothing goes back; its own shift expects less' },
+    { usage: 'void <sale> --payment-failed --cash-taken', description: 'only the cash was paid; it goes back from this drawer' },
   ],
   parse(words): VoidRequest {
     const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket'], {
-      flags: ['manager', 'payment-failed'],
+      flags: ['manager', 'payment-failed', 'cash-taken'],
       texts: { reason: REASON_LENGTH_MAX },
     });
     const [sale, ...extra] = positional;
@@ -27,6 +28,8 @@ export const voidWords = {
     rejectExtraWords(extra, 'void takes one sale');
     const [manager, reason] = [options.has('manager') || undefined, options.get('reason')];
     const unpaid = options.has('payment-failed') || undefined;
+    const cashTaken = options.has('cash-taken') || undefined;
+    if (cashTaken && !unpaid) throw new ParseError('only a payment that has failed can say that its cash was taken');
     return {
       op: 'void',
       sale: parseSaleId(sale),
@@ -34,11 +37,12 @@ export const voidWords = {
       manager,
       reason,
       unpaid,
+      cashTaken,
       ...parseRequestOptions(options),
     };
   },
-  formatResponse: ({ sale, tickets, used, refund, unpaid, restored }: VoidResponse, site) =>
-    `sale ${formatId(sale)}: ${unpaid ? 'payment failed; ' : ''}refunded ${formatRefund(refund, site)} for ${formatTickets(tickets)}${formatUsedTickets(used)}${formatRestored(restored)}`,
+  formatResponse: ({ sale, tickets, used, refund, unpaid, noLongerOwed, restored }: VoidResponse, site) =>
+    `sale ${formatId(sale)}: ${unpaid ? 'payment failed; ' : ''}refunded ${formatRefund(refund, site)} for ${formatTickets(tickets)}${formatUsedTickets(used)}${formatRestored(restored)}${formatNoLongerOwed(noLongerOwed, site)}`,
 } as const satisfies CommandWords;
 
 function formatRefund({ cash, card, check, owed }: Refund, site: MoneyFormat): string {
@@ -46,6 +50,10 @@ function formatRefund({ cash, card, check, owed }: Refund, site: MoneyFormat): s
   if (owed !== undefined) return `${formatMoney(owed, site)} (owed by the business office)`;
   const parts = [cash > 0 ? formatMoney(cash, site) : '', card > 0 ? `${formatMoney(card, site)} by card` : ''];
   return parts.filter((part) => part !== '').join(' and ') || 'nothing';
+}
+
+function formatNoLongerOwed(cents: number | undefined, site: MoneyFormat): string {
+  return cents === undefined ? '' : `; the ${formatMoney(cents, site)} refunded earlier is no longer owed: ask for it back if it was paid`;
 }
 
 function formatUsedTickets(used: readonly ItemTickets[]): string {

@@ -21,6 +21,7 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
   await run('buy 2 derby --pay check --reference 1042');
   await run('buy 1 derby --pay invoice --reference Alumni');
   await run(`void ${(await run('buy 2 derby --pay cash=4,card')).sale} --payment-failed`);
+  await run(`void ${(await run('buy 2 derby --pay cash=4,card')).sale} --payment-failed --cash-taken`);
   const { hold } = await run('hold 2 derby --until 2090-12-12T18:00:00-08:00 --for Okafor');
   await run(`cancel ${(await run(`buy 2 derby --hold ${hold}`)).requestId}`);
 
@@ -33,6 +34,8 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
   await run('list decline presale-1 --events derby');
 
   await run('site --ticket-line No refunds after kick-off');
+  await run('shift drop 2');
+  await run('shift take-back 2');
   await run('shift drop 20');
   await run('shift close 62 --checks 1042');
   await run('shift open 50');

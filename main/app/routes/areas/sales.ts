@@ -10,6 +10,7 @@ import { saleIdSchema } from '../../../../shared/domain/ids';
 import { nameIdSchema } from '../../../../shared/domain/site/site';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
+import { getClerkId } from './access';
 
 /** The routes that look up sales and tickets, and add them up. */
 export function createSalesRoutes({ kiosk }: RouteDeps) {
@@ -17,6 +18,7 @@ export function createSalesRoutes({ kiosk }: RouteDeps) {
   return {
     /** The Log screen has every sale too, and asks what has become of it. */
     sale: route(['kiosks', ...SALES_ACCESS], saleIdSchema, (id) => service.sale(id)),
+    refundFacts: route(SALES_ACCESS, saleIdSchema, (id) => service.refundFacts(id, getClerkId(kiosk.session))),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     /** The sales that were kept for pick-up. It has no money and no codes in it, so whoever may admit by number may see it. */
     willCall: route(['sell', 'manual'], willCallQuerySchema, (query) => service.willCall(query)),

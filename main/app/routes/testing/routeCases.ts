@@ -74,6 +74,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   ticketCategory: { roles: 'admit', validArgument: { sale: '4.1', event: 'match', number: 1 } },
   willCall: { roles: 'sell manual', validArgument: { text: 'elm', events: ['match'], limit: 100 }, optional: ['events'] },
   gateTickets: { roles: 'manual', validArgument: { ticket: { number: 1 }, action: 'in', gate: 'match' }, optional: ['gate'] },
+  refundFacts: { roles: SALES_ROLES, validArgument: '2.1' },
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
   movements: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },

@@ -9,6 +9,7 @@ import {
 } from '../../../../shared/domain/money/bankChecks';
 import type { PaymentKind } from '../../../../shared/domain/money/money';
 import type { PaymentDetails } from '../../../../shared/domain/money/payment';
+import { isPaper } from '../../../../shared/domain/money/paymentKinds';
 import { type Correction, getLatestChecks, getTotals, type ShiftView } from '../../../../shared/domain/money/shifts';
 import type { StateReader } from '../handler';
 import { type Refused, refuse } from '../refusals';
@@ -24,19 +25,14 @@ export function toReferencedSale(sale: Sale): ReferencedSale | null {
 }
 
 /** Refuses one check more than the closing of an open shift could tick off. */
-export function checkRoomForCheck(
-  { shifts }: StateReader,
-  op: Command['op'],
-  shift: number | null,
-  { kind }: PaymentDetails,
-): Refused | null {
-  const isFull = kind === 'check' && shift !== null && getTotals(shifts.view(shift)?.totals.sold, kind).sales >= CHECKS_PER_SHIFT_MAX;
+export function checkRoomForCheck({ shifts }: StateReader, op: Command['op'], shift: number | null, paid: PaymentDetails): Refused | null {
+  const isFull = isPaper(paid) && shift !== null && getTotals(shifts.view(shift)?.totals.sold, 'check').sales >= CHECKS_PER_SHIFT_MAX;
   return isFull ? refuse(op, 'not_allowed', 'too_many_checks', CHECKS_PER_SHIFT_MAX) : null;
 }
 
 /** Returns the `checks` field of a correction from one kind of payment to another. */
 export function toCheckChange(from: PaymentKind, to: PaymentKind, total: number): Pick<Correction, 'checks'> {
-  const checks = (Number(to === 'check') - Number(from === 'check')) * total;
+  const checks = (Number(isPaper({ kind: to })) - Number(isPaper({ kind: from }))) * total;
   return checks === 0 ? {} : { checks };
 }
 

@@ -1,14 +1,13 @@
 /** What a hand-in does with shifts, their cash and counts, and edited payments. */
 import type { MergeDetails } from '../../../../shared/commands/handIn/merge.format';
-import { CHECKS_PER_SHIFT_MAX, isReferencedKind } from '../../../../shared/domain/money/bankChecks';
-import type { Payment } from '../../../../shared/domain/money/payment';
+import { CHECKS_PER_SHIFT_MAX } from '../../../../shared/domain/money/bankChecks';
+import { findCashPart, isPaper, isPartlyCash, toRequestedPayment } from '../../../../shared/domain/money/paymentKinds';
 import type { Correction, ShiftTotals, ShiftView } from '../../../../shared/domain/money/shifts';
 import { localized } from '../../../../shared/i18n/messages';
 import type { OpenShift } from '../../formats/snapshot';
 import { type Comparing, findValue, isSameValue, type OtherLog, type Verdict } from '../handIn/comparison';
 import type { Nested, OfKind, SubjectTable, Unread, Words } from '../handIn/row';
 import { findHandedInSale, identifySale } from '../sales/handIn';
-import type { Sale } from '../sales/sales';
 import type { ShopReader } from '../shopReader';
 import { findShiftNumber } from './commands/merge';
 
@@ -56,13 +55,16 @@ export const MONEY = {
             describe({ value, ...key }, words) {
               const [shift, amount] = [nameShift(key, words), words.money(value.cents)];
               if (value.direction === 'drop') return localized('lost_drop', ...shift, amount);
+              if (value.direction === 'take-back') return localized('lost_take_back', ...shift, amount);
               return localized('lost_movement', ...shift, value.direction, amount, value.reason);
             },
             judge: judgeInShift,
+            // A drop is taken back in the step of the drops, so that both keep their order.
             step: ({ value }) => (value.direction === 'in' ? 'payIn' : 'payOut'),
           },
           cashOut: 'in movement',
           drops: 'in movement',
+          dropsBack: 'in movement',
         },
       } satisfies Unread<ShiftTotals>,
       closed: {
@@ -85,6 +87,7 @@ export const MONEY = {
   openShifts: 'in shift',
   lastShift: 'never',
   reportedSince: 'derived',
+  takenBack: 'in movement',
   recounts: {
     kind: 'recount',
     *read(shop) {
@@ -125,10 +128,10 @@ export const MONEY = {
           if (correction.sale === null) return [];
           const { at, clerk, approver, cents, from } = correction;
           const sale = sales.find(correction.sale)!;
-          return [{ ...identifySale(sale), value: { at, clerk, approver, cents, from, payment: toPayment(sale) } }];
+          return [{ ...identifySale(sale), value: { at, clerk, approver, cents, from, payment: toRequestedPayment(sale.payment) } }];
         },
         describe: ({ sale, value: { payment, clerk } }, { money }) =>
-          localized('lost_edit', sale, payment.kind, payment.kind === 'split' ? money(payment.cash) : '', clerk),
+          localized('lost_edit', sale, payment.kind, isPartlyCash(payment) ? money(findCashPart(payment)) : '', clerk),
         judge: judgePayment,
         // A known sale is edited before its refunds are entered, because they are paid back in the way that it was paid.
         step: (fact, { sales }) => (sales.findReported(fact) === null ? 'payment' : 'knownPayment'),
@@ -145,11 +148,6 @@ function identifyShift(shift: number, { shifts }: ShopReader): ShiftKey {
 /** Returns the site's number for a shift, or 0, and its kiosk. */
 function nameShift(key: ShiftKey, { shop }: Words) {
   return [findShiftNumber(shop, key) ?? 0, key.kiosk] as const;
-}
-
-function toPayment({ payment: { kind, given, reference } }: Sale): Payment {
-  if (isReferencedKind(kind)) return { kind, reference: reference! };
-  return kind === 'split' ? { kind, cash: given } : kind === 'cash' ? { kind, given } : { kind };
 }
 
 function judgeInShift(key: ShiftKey, { shop }: Comparing): Verdict | null {
@@ -204,7 +202,7 @@ function listWithdrawnChecks({ kiosk, openedAt }: ShiftKey, { shifts, facts, sal
   const closing = facts.find((other): other is OfKind<'closing'> => other.kind === 'closing' && isOfShift(other));
   if (closing === undefined) return [];
   const checks = sales.flatMap(({ sale, history: { reversals } }) => {
-    if (sale.shift !== shift || sale.payment.kind !== 'check' || sale.at > closing.value.at) return [];
+    if (sale.shift !== shift || !isPaper(sale.payment) || sale.at > closing.value.at) return [];
     const isWithdrawn = reversals.some(({ status, unpaid, at }) => (status === 'cancelled' || unpaid) && at > closing.value.at);
     return isWithdrawn ? { sale: sale.sale, cents: sale.items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0) } : [];
   });

@@ -10,12 +10,12 @@ import {
 } from '../../../../shared/domain/money/shifts';
 import { sumPrice } from '../../../../shared/domain/money/takings';
 import type { StateReader } from '../handler';
-import { isUndo, markUnpaid, type Reversal } from '../sales/reversals';
+import { isUndo, listShares, markUnpaid, type Reversal } from '../sales/reversals';
 import { formatSaleId, type Sale } from '../sales/sales';
 import { toReferencedSale } from './bankChecks';
 import { toBookedRefund, toTransaction } from './shifts';
 
-type Stamp = Pick<Reversal, 'slot' | 'at' | 'kiosk' | 'clerk' | 'unpaid'> & Pick<ShiftRefund, 'isHandedBack'>;
+type Stamp = Pick<Reversal, 'slot' | 'at' | 'kiosk' | 'clerk' | 'unpaid' | 'cashTaken'> & Pick<ShiftRefund, 'isHandedBack'>;
 
 /** Returns the number of the shift whose totals have a refund or cancellation of this sale, or null if no drawer has paid it. */
 export type FindRefundShift = (sale: Pick<Sale, 'status' | 'shift'>, reversal: Stamp) => number | null;
@@ -25,18 +25,19 @@ export function listUnpaidSinceClosing({ sales, reversals }: StateReader, shift:
   return reversals.unpaid.filter(({ afterClose, sale }) => afterClose && sales.read(sale).shift === shift);
 }
 
-/** Returns the refunds in a shift's totals, oldest first: those that its drawer has paid, and those of its own unpaid sales. */
+/** Returns the refunds in a shift's totals, oldest first: those that its drawer has paid, and those of its own unpaid sales; see `listShares`. */
 export function listPaidRefunds(state: StateReader, shift: ShiftView): Reversal[] {
   const { sales, reversals } = state;
   const count = sumRefunded(shift, 'sales');
   if (count === 0) return [];
   // A refund in the slot of the opening was made before its kiosk knew the shift.
-  const candidates = [...reversals.listBetween(shift.openedSlot + 1, shift.closed?.slot ?? Number.POSITIVE_INFINITY)].filter(
-    ({ status, kiosk, clerk, unpaid, afterClose, sale }) =>
+  const candidates = [...reversals.listBetween(shift.openedSlot + 1, shift.closed?.slot ?? Number.POSITIVE_INFINITY)]
+    .flatMap(listShares)
+    .filter(({ status, kiosk, clerk, unpaid, afterClose, sale }) =>
       unpaid
         ? !afterClose && sales.read(sale).shift === shift.shift
         : status === 'void' && kiosk === shift.kiosk && usesDrawer(clerk, shift),
-  );
+    );
   candidates.sort((a, b) => a.at - b.at);
   return candidates.length <= count ? candidates : dropForeignRefunds(state, shift, candidates, candidates.length - count);
 }
@@ -66,9 +67,10 @@ export function toShiftRefund(state: StateReader, refund: Reversal): ShiftRefund
   const sale = state.sales.read(refund.sale);
   const { takings } = toBookedRefund(state, sale, refund);
   const referenced = toReferencedSale(sale);
+  const { cashTaken: _, ...marks } = markUnpaid(sale, refund);
   return {
     isUndo: isUndo(sale, refund),
-    ...markUnpaid(sale, refund),
+    ...marks,
     sale: formatSaleId(sale),
     cents: sumPrice(takings),
     cash: takings.cash,
@@ -115,18 +117,26 @@ export function spansRecovery({ logTags }: StateReader, { openedSlot, closed }: 
   return logTags.all.some(({ slot }) => openedSlot < slot && slot < (closed?.slot ?? Number.POSITIVE_INFINITY));
 }
 
-/** A cancellation, a failed payment or a check that is handed back is booked to the sale's own shift, and any other refund to its kiosk's. */
+/** A cancellation, a failed payment or a check that is handed back is booked to the sale's own shift, and what is paid back to its kiosk's. */
 export function createRefundShiftFinder(state: StateReader): FindRefundShift {
   const toKey = ({ slot, at, clerk }: Stamp) => `${slot} ${at} ${clerk}`;
   const paid = new Map<number, ReadonlySet<string>>();
   let reversalCount = state.reversals.count;
   return (sale, reversal) => {
-    if (sale.status === 'cancelled' || reversal.unpaid || reversal.isHandedBack) return sale.shift;
+    if (sale.status === 'cancelled' || (reversal.unpaid && !reversal.cashTaken) || reversal.isHandedBack) return sale.shift;
     const shift = state.shifts.findOpenedBefore(reversal.kiosk, reversal.slot);
     if (shift === null) return null;
     if (reversalCount !== state.reversals.count) paid.clear();
     reversalCount = state.reversals.count;
-    if (!paid.has(shift)) paid.set(shift, new Set(listPaidRefunds(state, state.shifts.view(shift)!).map(toKey)));
+    if (!paid.has(shift))
+      paid.set(
+        shift,
+        new Set(
+          listPaidRefunds(state, state.shifts.view(shift)!)
+            .filter(({ unpaid }) => !unpaid)
+            .map(toKey),
+        ),
+      );
     return paid.get(shift)!.has(toKey(reversal)) ? shift : null;
   };
 }

@@ -5,10 +5,13 @@ import type { ShiftCommand } from '../../../../shared/commands/money/shift.forma
 import type { CommandResult } from '../../../../shared/commands/results.format';
 import type { CheckCount } from '../../../../shared/domain/money/bankChecks';
 import type { PaymentKind } from '../../../../shared/domain/money/money';
+import { type PaybackMarks, shareOut } from '../../../../shared/domain/money/payback';
+import { PAYMENT_RULES } from '../../../../shared/domain/money/paymentKinds';
 import {
   type ClosedShift,
   type Closing,
   type Correction,
+  type DropTakenBack,
   getLatestCount,
   getTotals,
   NO_PAYMENTS,
@@ -58,17 +61,25 @@ export function toRefund(sale: Sale, ticketIndexes: readonly number[], clerk: st
   return sumBookings(bookRefund(toPaidSale(sale), ticketIndexes, earlierIndexes, currency), sale.payment.kind, clerk);
 }
 
-/** Returns what a recorded refund of a sale has booked. */
+/** Returns the part of a refund that the sale's shift bears, or else that of the drawer. The tickets come off the shift of the sale. */
+function toShare(refund: Transaction, { unpaid, cashTaken }: PaybackMarks): Transaction {
+  if (!cashTaken) return refund;
+  const { ofSale, ofDrawer } = shareOut(refund.takings, { unpaid: true, cashTaken });
+  if (unpaid) return { ...refund, kind: PAYMENT_RULES[refund.kind].rest ?? refund.kind, takings: ofSale! };
+  return { ...refund, kind: 'cash', tickets: 0, freeTickets: 0, takings: ofDrawer! };
+}
+
+/** Returns what a recorded refund of a sale has booked to one shift; see `listShares`. */
 export function toBookedRefund(
   { reversals, venueSettings }: SalesReader & Pick<SiteReader, 'venueSettings'>,
   sale: Sale,
-  { ticketIndexes, clerk }: Reversal,
+  { ticketIndexes, clerk, unpaid, cashTaken }: Reversal,
 ): Transaction {
   // How a refund is paid depends on those before it.
   const order = reversals.findBySale(sale.row).flatMap((reversal) => reversal.ticketIndexes);
   const earlier = order.slice(0, order.indexOf(ticketIndexes[0]!));
   const returned = sale.returned.map((_, index) => earlier.includes(index));
-  return toRefund({ ...sale, returned }, ticketIndexes, clerk, venueSettings!.currency);
+  return toShare(toRefund({ ...sale, returned }, ticketIndexes, clerk, venueSettings!.currency), { unpaid, cashTaken });
 }
 
 function toPaidSale({ payment, items }: Pick<NewSale, 'payment' | 'items'>) {
@@ -115,6 +126,8 @@ export class Shifts {
     corrections: readonly Correction[] = [],
     /** All recounts, oldest first. */
     public recounts: readonly Recount[] = [],
+    /** All safe drops that were taken back, oldest first. */
+    public takenBack: readonly DropTakenBack[] = [],
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
     for (let row = 0; row < closed.count; row += 1) this.indexClosedShift(row);
@@ -233,7 +246,7 @@ export class Shifts {
 
   /** Books the refund of a sale that was never paid to that sale's shift. A closed shift's totals are final, so it gets an adjustment. */
   addUnpaid(shift: number | null, refund: Transaction): void {
-    if (this.open.has(shift)) this.addRefund(shift, refund);
+    if (this.open.has(shift)) this.addToTotals(shift, 'back', refund, 1);
     else this.subtractSale(shift, refund);
   }
 
@@ -242,8 +255,10 @@ export class Shifts {
     return shift !== null && !this.isOpen(shift);
   }
 
-  addRefund(shift: number | null, refund: Transaction): void {
-    this.addToTotals(shift, 'back', refund, 1);
+  /** Books a refund to the shifts that bear it: that of its sale, that of the drawer at which it is made, or both. */
+  addRefund(refund: Transaction, { unpaid, cashTaken }: PaybackMarks, ofSale: number | null, ofDrawer: number | null): void {
+    if (unpaid) this.addUnpaid(ofSale, toShare(refund, { unpaid, cashTaken }));
+    if (!unpaid || cashTaken) this.addToTotals(ofDrawer, 'back', toShare(refund, { cashTaken: unpaid && cashTaken }), 1);
   }
 
   private addToTotals(shift: number | null, side: 'sold' | 'back', transaction: Transaction, sign: 1 | -1): void {
@@ -271,9 +286,31 @@ export class Shifts {
         this.addCorrection({ shift: shift.shift, sale: null, from, to, cents: to - from, at, clerk, approver: approver ?? null });
       return this.update(slot, { ...shift, float: to });
     }
+    if (action.kind === 'take-back')
+      return this.takeBack(slot, shift, {
+        shift: shift.shift,
+        cents: action.cents,
+        at,
+        clerk,
+        approver: approver ?? null,
+        drop: action.drop,
+      });
     if (action.kind !== 'in' && !this.hasCash(action.shift, action.cents)) return refuse('shift', 'not_allowed', 'drawer_short');
     const side = ({ in: 'cashIn', out: 'cashOut', drop: 'drops' } as const)[action.kind];
     return this.update(slot, { ...shift, totals: { ...shift.totals, [side]: (shift.totals[side] ?? 0) + action.cents } });
+  }
+
+  /** The state has only the sum of a shift's drops. The kiosk that sends the command has found the drop itself in the history. */
+  mayTakeBack({ shift, drop, cents }: Pick<DropTakenBack, 'shift' | 'drop' | 'cents'>): boolean {
+    return cents <= (this.open.get(shift)?.totals.drops ?? 0) && !this.takenBack.some((one) => one.shift === shift && one.drop === drop);
+  }
+
+  private takeBack(slot: Slot, shift: OpenShift, taken: DropTakenBack): CommandResult {
+    if (!this.mayTakeBack(taken)) return refuse('shift', 'not_allowed', 'no_such_drop', shift.shift);
+    this.takenBack = [...this.takenBack, taken];
+    const { drops = 0, dropsBack = 0, ...others } = shift.totals;
+    const totals = { ...others, ...(drops > taken.cents && { drops: drops - taken.cents }), dropsBack: dropsBack + taken.cents };
+    return this.update(slot, { ...shift, totals });
   }
 
   /** Applies a `recount` command. */
@@ -351,7 +388,7 @@ export class Shifts {
 
 function addToSums(sums: TotalsByPaymentKind, { kind, tickets, freeTickets, takings }: Transaction, sign: 1 | -1): TotalsByPaymentKind {
   const cents = { ...takings, cash: takings.cash - takings.rounding, free: 0 };
-  const countedKind = kind === 'split' ? 'cash' : kind;
+  const countedKind = PAYMENT_RULES[kind].countedAs;
   const result = { ...sums };
   for (const sumKind of SHIFT_PAYMENT_KINDS) {
     const isCounted = sumKind === countedKind;

@@ -16,6 +16,8 @@ export interface MoneyReader {
       | 'closedRevision'
       | 'openShifts'
       | 'recounts'
+      | 'takenBack'
+      | 'mayTakeBack'
       | 'isOpen'
       | 'isClosed'
       | 'checkOpen'
@@ -34,12 +36,12 @@ export interface MoneyReader {
 
 /** Restores the shifts. It works out from the reversals what each has lost since it was closed, because no snapshot has that. */
 export function restoreMoney(
-  { openShifts, lastShift, reportedSince, corrections, recounts }: SnapshotHeader,
+  { openShifts, lastShift, reportedSince, corrections, recounts, takenBack }: SnapshotHeader,
   tables: Tables,
   state: SalesReader & Pick<SiteReader, 'venueSettings'>,
 ): MoneyState {
   const { sales, reversals, venueSettings } = state;
-  const shifts = new Shifts(openShifts, lastShift, tables.shifts, new Map(reportedSince), corrections, recounts);
+  const shifts = new Shifts(openShifts, lastShift, tables.shifts, new Map(reportedSince), corrections, recounts, takenBack);
   for (const row of reversals.listCancelledAfterClose()) {
     const sale = sales.read(row);
     shifts.subtractSale(sale.shift, toTransaction(sale, venueSettings!.currency));
@@ -51,13 +53,16 @@ export function restoreMoney(
   return { shifts };
 }
 
-export function saveMoney({ shifts }: MoneyState): Saved<'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'reportedSince'> {
-  const { openShifts, lastShiftNumber, corrections, recounts, reportedSince } = shifts;
+export function saveMoney({
+  shifts,
+}: MoneyState): Saved<'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'takenBack' | 'reportedSince'> {
+  const { openShifts, lastShiftNumber, corrections, recounts, takenBack, reportedSince } = shifts;
   return {
     openShifts,
     lastShift: lastShiftNumber,
     corrections: corrections.length === 0 ? undefined : corrections,
     recounts: recounts.length === 0 ? undefined : recounts,
+    takenBack: takenBack.length === 0 ? undefined : takenBack,
     reportedSince: reportedSince.size === 0 ? undefined : [...reportedSince],
   };
 }

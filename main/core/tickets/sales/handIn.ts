@@ -51,6 +51,7 @@ export const SALES = {
       approver: 'with its sale',
       reason: 'with its sale',
       unpaid: 'with its sale',
+      cashTaken: 'with its sale',
       afterClose: 'derived',
       sale: 'derived',
       slot: 'never',

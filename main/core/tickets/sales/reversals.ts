@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import { UNDO_WINDOW_MS } from '../../../../shared/constants';
+import { isPaper } from '../../../../shared/domain/money/paymentKinds';
 import { RowReader, type Rows, RowWriter } from '../collections/rows';
 import { RowIndex } from './rowIndex';
 import type { SaleReportFields } from './saleRow';
@@ -14,6 +15,8 @@ export interface Reversal {
   readonly status: 'cancelled' | 'void';
   /** Set for a refund of a sale whose payment failed, or whose check was handed back. Like a cancellation, it is booked to the sale's own shift. */
   readonly unpaid?: true | undefined;
+  /** Set with `unpaid` if only the card has failed. The part in cash was paid back, and is booked like any refund. */
+  readonly cashTaken?: true | undefined;
   /**
    * True if the sale was cancelled, or refunded as `unpaid`, after its shift had closed. The shift's closing report still counts the sale, and lists the cancellation
    * separately.
@@ -37,32 +40,50 @@ export function mayUndo(sale: Stamp, { clerk, kiosk, at }: Stamp): boolean {
 }
 
 /** Reports whether a refund is an undo: it has no reason, and was made by the seller at that kiosk within the minute. */
-export function isUndo(sale: Stamp & Pick<SaleReportFields, 'payment'>, refund: Stamp & Pick<Reversal, 'reason' | 'unpaid'>): boolean {
-  return refund.reason === null && (!refund.unpaid || sale.payment.kind === 'check') && mayUndo(sale, refund);
+export function isUndo(
+  sale: Stamp & Pick<SaleReportFields, 'payment'>,
+  refund: Stamp & Pick<Reversal, 'reason' | 'unpaid' | 'cashTaken'>,
+): boolean {
+  return refund.reason === null && !refund.cashTaken && (!refund.unpaid || isPaper(sale.payment)) && mayUndo(sale, refund);
 }
 
 /** Tells the two meanings of `unpaid` apart, for views. A whole check that leaves an open drawer is handed back, whatever the reason. */
 export function markUnpaid(
-  { payment, returned }: Pick<SaleReportFields, 'payment'> & { readonly returned: readonly boolean[] },
-  { unpaid, afterClose, ticketIndexes }: Reversal,
-): { readonly unpaid?: true; readonly isHandedBack?: true } {
+  sale: Stamp & Pick<SaleReportFields, 'payment' | 'shift'> & { readonly returned: readonly boolean[] },
+  reversal: Reversal,
+): { readonly unpaid?: true; readonly cashTaken?: true; readonly isHandedBack?: true } {
+  const { unpaid, cashTaken, afterClose, ticketIndexes } = reversal;
   if (!unpaid) return {};
-  return payment.kind === 'check' && !afterClose && ticketIndexes.length === returned.length ? { isHandedBack: true } : { unpaid };
+  const wasAtHand = sale.shift === null ? isUndo(sale, reversal) : !afterClose;
+  if (isPaper(sale.payment) && wasAtHand && ticketIndexes.length === sale.returned.length) return { isHandedBack: true };
+  return cashTaken ? { unpaid, cashTaken } : { unpaid };
 }
 
-/** The values of the status byte in a reversal's row. */
-const CANCELLED = 0;
-const VOID = 1;
-const CANCELLED_AFTER_CLOSE = 2;
-const UNPAID = 3;
-const UNPAID_AFTER_CLOSE = 4;
+/** Returns a refund once for each shift that bears a part of it. The part of the sale's own shift is the one that is `unpaid`. */
+export function listShares(refund: Reversal): Reversal[] {
+  return refund.cashTaken ? [refund, { ...refund, unpaid: undefined, afterClose: false }] : [refund];
+}
 
-const isUnpaid = (statusByte: number) => statusByte === UNPAID || statusByte === UNPAID_AFTER_CLOSE;
-const isRefund = (statusByte: number) => statusByte === VOID || isUnpaid(statusByte);
+type Standing = Pick<Reversal, 'status' | 'afterClose' | 'unpaid' | 'cashTaken'>;
 
-function toStatusByte({ status, unpaid, afterClose }: Reversal): number {
-  if (status === 'cancelled') return afterClose ? CANCELLED_AFTER_CLOSE : CANCELLED;
-  return !unpaid ? VOID : afterClose ? UNPAID_AFTER_CLOSE : UNPAID;
+/** What each value of the status byte in a reversal's row stands for. */
+const STANDINGS: readonly Standing[] = [
+  { status: 'cancelled', afterClose: false },
+  { status: 'void', afterClose: false },
+  { status: 'cancelled', afterClose: true },
+  { status: 'void', afterClose: false, unpaid: true },
+  { status: 'void', afterClose: true, unpaid: true },
+  { status: 'void', afterClose: false, unpaid: true, cashTaken: true },
+  { status: 'void', afterClose: true, unpaid: true, cashTaken: true },
+];
+
+function toStatusByte({ status, afterClose, ...marks }: Standing): number {
+  // A hand-in may bring marks that mean nothing for its status.
+  const unpaid = status === 'void' ? marks.unpaid : undefined;
+  const cashTaken = unpaid && marks.cashTaken;
+  return STANDINGS.findIndex(
+    (one) => one.status === status && one.afterClose === afterClose && one.unpaid === unpaid && one.cashTaken === cashTaken,
+  );
 }
 
 /** The table of cancellations and refunds, in log order. */
@@ -86,7 +107,8 @@ export class Reversals {
     for (let row = this.rows.first; row < this.rows.count; row += 1) {
       const reader = new RowReader(this.rows.read(row));
       const sale = reader.u32();
-      if (reader.u8() === CANCELLED_AFTER_CLOSE) yield sale;
+      const { status, afterClose } = STANDINGS[reader.u8()]!;
+      if (status === 'cancelled' && afterClose) yield sale;
     }
   }
 
@@ -126,22 +148,19 @@ export class Reversals {
   read(row: number): Reversal {
     const reader = new RowReader(this.rows.read(row));
     const sale = reader.u32();
-    const statusByte = reader.u8();
-    const status = isRefund(statusByte) ? 'void' : 'cancelled';
-    const afterClose = statusByte === CANCELLED_AFTER_CLOSE || statusByte === UNPAID_AFTER_CLOSE;
+    const standing = STANDINGS[reader.u8()]!;
     const [slot, at, kiosk] = [reader.u53(), reader.u53(), reader.u8()];
     const [clerk, approver, reason] = [reader.text(), reader.text() || null, reader.text() || null];
     const ticketIndexes = Array.from({ length: reader.u8() }, () => reader.u8());
-    const reversal = { sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason } as const;
-    return isUnpaid(statusByte) ? { ...reversal, unpaid: true } : reversal;
+    return { sale, ticketIndexes, ...standing, slot, at, kiosk, clerk, approver, reason };
   }
 
   private index(row: number): void {
     const reader = new RowReader(this.rows.read(row));
     const [sale, statusByte, , at] = [reader.u32(), reader.u8(), reader.u53(), reader.u53()];
-    const sold = this.readSale(sale);
-    for (const { event } of sold?.lines ?? []) this.rowIndex.add(row, isRefund(statusByte) ? at : sold!.at, event);
-    if (isUnpaid(statusByte)) this.unpaid.push(this.read(row));
+    const [sold, { status, unpaid }] = [this.readSale(sale), STANDINGS[statusByte]!];
+    for (const { event } of sold?.lines ?? []) this.rowIndex.add(row, status === 'void' ? at : sold!.at, event);
+    if (unpaid) this.unpaid.push(this.read(row));
     this.bySale.set(sale, [...(this.bySale.get(sale) ?? []), row]);
   }
 }

@@ -130,7 +130,11 @@ export class Model {
   private resetCodeHash: string | undefined;
   private turn: { kiosk: number; package: string; slot: number; at: number } | null = null;
   private failedPackage: string | null = null;
-  private readonly shifts = new Map<number | null | undefined, { readonly kiosk: number; open: boolean; float: number; cash: number }>();
+  private readonly shifts = new Map<
+    number | null | undefined,
+    { readonly kiosk: number; open: boolean; float: number; cash: number; inSafe?: number }
+  >();
+  private readonly dropsTakenBack = new Set<string>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
   /** The tickets that an operator has declared unsold, each as "kiosk event number". The kiosk may still report them as sold. */
   private readonly writtenOff = new Set<string>();
@@ -479,7 +483,7 @@ export class Model {
     return this.succeed({ target, sale: id, items: toUnnamedItems(tickets), restored });
   }
 
-  private refund({ sale: id, tickets: requestedTickets, manager, shift, unpaid, restoresHold }: CommandOf<'void'>): ExpectedResult {
+  private refund({ sale: id, tickets: requestedTickets, manager, shift, restoresHold, ...said }: CommandOf<'void'>): ExpectedResult {
     const sale = this.sales.get(id);
     if (sale?.status !== 'live') return refuseReversedSale(sale);
     if (requestedTickets?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
@@ -490,11 +494,14 @@ export class Model {
     const usedTickets = tickets.filter((ticket) => this.isUsed(id, ticket));
     if (usedTickets.length > 0 && !manager) return refuse('already_used');
     const isHandedBack = sale.payment.kind === 'check' && tickets.length === sale.tickets.length && this.shifts.get(sale.shift)?.open;
-    if (!unpaid && !isHandedBack && shift !== undefined && !this.shifts.get(shift)?.open) return refuse('no_shift');
     // The card part of a split payment is refunded first.
     const total = totalPrice(tickets);
     const cash = this.cashPart(sale.payment, totalPrice(validTickets)) - this.cashPart(sale.payment, totalPrice(validTickets) - total);
-    if (!this.addCash(unpaid ? sale.shift : shift, -cash)) return refuse('not_allowed');
+    const keepsCash = said.unpaid === true && !(said.cashTaken && cash > 0);
+    const hasCard = sale.payment.kind === 'split' && totalPrice(validTickets) > sale.payment.given;
+    const unpaid = keepsCash || hasCard ? said.unpaid : undefined;
+    if (!keepsCash && !isHandedBack && shift !== undefined && !this.shifts.get(shift)?.open) return refuse('no_shift');
+    if (!this.addCash(keepsCash ? sale.shift : shift, -cash)) return refuse('not_allowed');
     this.returnTickets(sale, tickets);
     const restored = restoresHold && this.restoreHold(sale, tickets);
     if (tickets.length === validTickets.length) {
@@ -503,7 +510,11 @@ export class Model {
     }
     if (isHandedBack) sale.isHandedBack = true;
     const owed = (sale.payment.reference !== undefined && !isHandedBack && total) || undefined;
-    const money = { total, refund: unpaid ? { cash: 0, card: 0 } : { cash, owed, check: isHandedBack ? total : undefined }, unpaid };
+    const money = {
+      total,
+      refund: unpaid ? { cash: keepsCash ? 0 : cash, card: 0 } : { cash, owed, check: isHandedBack ? total : undefined },
+      unpaid,
+    };
     return this.succeed({ sale: id, items: toUnnamedItems(tickets), used: toUnnamedItems(usedTickets), ...money, restored });
   }
 
@@ -865,7 +876,13 @@ export class Model {
     } else if (action.kind === 'float') {
       if (!this.addCash(action.shift, action.float - shift.float)) return refuse('not_allowed');
       shift.float = action.float;
+    } else if (action.kind === 'take-back') {
+      const key = `${action.shift} ${action.drop}`;
+      if (this.dropsTakenBack.has(key) || action.cents > (shift.inSafe ?? 0)) return refuse('not_allowed');
+      this.dropsTakenBack.add(key);
+      [shift.cash, shift.inSafe] = [shift.cash + action.cents, shift.inSafe! - action.cents];
     } else if (!this.addCash(action.shift, action.kind === 'in' ? action.cents : -action.cents)) return refuse('not_allowed');
+    if (action.kind === 'drop') shift.inSafe = (shift.inSafe ?? 0) + action.cents;
     const closed = shift.open ? undefined : { z: shifts.filter(({ open }) => !open).length, tag: this.tag };
     return this.succeed({ shift: action.shift, expected: shift.cash, closed });
   }
@@ -1095,7 +1112,9 @@ export function fingerprint(command: Command): string {
     return canonicalJson([command.action, command.sale, command.event, command.group.count ?? 0]);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
-  return canonicalJson([...keys, 'list', 'secret', 'hash', 'place', 'timeZone', 'region', 'unpaid'].map((key) => fields[key] ?? null));
+  return canonicalJson(
+    [...keys, 'list', 'secret', 'hash', 'place', 'timeZone', 'region', 'unpaid', 'cashTaken'].map((key) => fields[key] ?? null),
+  );
 }
 
 /** Reports whether a command asks for what a sale has. */

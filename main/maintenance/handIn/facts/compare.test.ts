@@ -249,6 +249,22 @@ describe('a drawer', () => {
     expect(site.shop.shifts.view(1)!.totals).toMatchObject({ cashIn: 100, cashOut: 5_400 });
   });
 
+  it('enters a drop that was taken back, and the cash that was refunded of a failed card sale, once each', async () => {
+    const { site, other } = fork();
+    const run = (command: object) => expect(other.execute(command as never)).toMatchObject({ ok: true });
+    run({ op: 'buy', items: [{ event: 'match', category: 'adult', n: 2 }], payment: { kind: 'split', cash: 1_000 }, shift: 1, secret: 7 });
+    run({ op: 'void', sale: `${other.shop.applied}.1`, unpaid: true, cashTaken: true, kiosk: 2, shift: 2 });
+    const cents = other.shop.shifts.view(1)!.float;
+    run({ op: 'shift', requestId: 'bag', action: { kind: 'drop', shift: 1, cents } });
+    run({ op: 'shift', action: { kind: 'take-back', shift: 1, cents, drop: 'bag' } });
+    run({ op: 'shift', action: { kind: 'drop', shift: 1, cents: cents - 100 } });
+    const read = ({ shop }: TestLog) => [1, 2].map((shift) => shop.shifts.view(shift)!.totals);
+    for (const _ of ['first', 'repeated']) {
+      await site.enter(await other.handIn());
+      expect(read(site)).toEqual(read(other));
+    }
+  });
+
   it.each(['in', 'out', 'drop'] as const)('unticks a movement (%s) that was entered again, once for each, and says why', async (kind) => {
     const { site, other } = fork();
     const enter = (log: TestLog, reason: string, shift = 1) =>

@@ -3,6 +3,7 @@
 import type { Refusal, Response } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
 import { FACTS_PER_MERGE_MAX } from '../../../../shared/commands/handIn/merge.format';
+import type { ShiftAction } from '../../../../shared/commands/money/shift.format';
 import { groupBy } from '../../../../shared/domain/groupBy';
 import type { Fact, Movement } from '../../../../shared/domain/handIn/facts';
 import { supports } from '../../../../shared/domain/site/features';
@@ -92,15 +93,17 @@ export class Merges {
   private async move(movement: Movement): Promise<Refusal | undefined> {
     const { engine, importedBy, buildBaseFields, submit } = this.sender;
     const { requestId: offline, kiosk, value } = movement;
-    const { cents, at, clerk, approver } = value;
+    const { at, clerk, approver, direction: kind, ...about } = value;
     const shift = findShiftNumber(engine.shop, movement)!;
     const stamp = { kiosk, at, clerk, ...(approver !== null && { approver }) };
     const { issued } = buildBaseFields();
     const requestId = `hand-in:${sha256(`${offline} ${at}`).slice(0, 32)}`;
-    const about = value.direction === 'drop' ? { kind: value.direction } : { kind: value.direction, reason: value.reason };
-    const command = { op: 'shift', requestId, offline, importedBy, issued, ...stamp, action: { ...about, shift, cents } } as const;
-    // It is not sent if the drawer lacks the cash, because a refusal would be kept for good too.
-    const response = engine.shop.shifts.hasCash(shift, about.kind === 'in' ? 0 : cents) ? await submit(command) : null;
+    const action = { kind, shift, ...about } as ShiftAction;
+    const command = { op: 'shift', requestId, offline, importedBy, issued, ...stamp, action } as const;
+    // It is not sent if the drawer or the safe lacks the cash, because a refusal would be kept for good too.
+    const { shifts } = engine.shop;
+    const isPossible = action.kind === 'take-back' ? shifts.mayTakeBack(action) : shifts.hasCash(shift, kind === 'in' ? 0 : about.cents);
+    const response = isPossible ? await submit(command) : null;
     if (response?.ok === false && engine.shop.findKnownResult(command) === null) return response;
     if (!response?.ok) this.skipped.add(movement);
     return undefined;

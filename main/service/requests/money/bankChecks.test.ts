@@ -180,3 +180,20 @@ it('an edit moves a sale between all kinds, and records what it has taken from t
     [10_000, '007', 'Art', 0, 0],
   ]);
 });
+
+it.each([
+  ['1042', 'name each sale that it pays for: 3-1,6-1'],
+  ['1042,1042', '$60.00 in checks'],
+  ['1042,3-1', '$60.00 in checks'],
+  ['3-1', '($36.00 of it for missing checks)'],
+])('one check for two sales needs a tick for each: --checks %s', async (names, outcome) => {
+  const { say } = await start();
+  await say('buy 2 match --pay check --reference 1042');
+  expect(await say(`shift close 100 --checks ${names}`)).toContain(outcome);
+});
+
+it('a check that bounces after a partial refund ends what was owed', async () => {
+  const { say } = await start();
+  await say('void 3-1 --ticket 1');
+  expect(await say('void 3-1 --payment-failed')).toContain('the $12.00 refunded earlier is no longer owed');
+});

@@ -5,6 +5,7 @@ import type { CommandBase } from '../../../../shared/commands';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields.format';
 import type { BuyCommand, BuyRequest } from '../../../../shared/commands/sales/buy.format';
 import { isReferencedKind } from '../../../../shared/domain/money/bankChecks';
+import { isPartlyCash } from '../../../../shared/domain/money/paymentKinds';
 import { usesCard } from '../../../../shared/domain/money/takings';
 import { toBuyItems } from '../../../../shared/domain/reserves/reserves';
 import { messageFields } from '../../../../shared/i18n/messages';
@@ -112,7 +113,7 @@ function explain(refusal: Refusal, command: BuyCommand, deps: HandlerDeps): Refu
 
 /** Returns the same order for the soonest other event that can fill it, if there is one and the order is a plain one. */
 function suggestNextEvent({ items, packages, payment, guest, hold, pickUp, at }: BuyCommand, deps: HandlerDeps): Refusal['next'] {
-  if (items.length > 1 || (packages ?? guest ?? hold ?? pickUp) !== undefined || payment?.kind === 'split') return undefined;
+  if (items.length > 1 || (packages ?? guest ?? hold ?? pickUp) !== undefined || isPartlyCash(payment)) return undefined;
   // A check is written for one total, and the suggestion must not turn it into cash.
   if (isReferencedKind(payment?.kind)) return undefined;
   const { inventory } = deps.engine.shop;
@@ -121,6 +122,6 @@ function suggestNextEvent({ items, packages, payment, guest, hold, pickUp, at }:
   const next = inventory
     .listByDate(at)
     .find((pool) => pool.spec.id !== event && pool.isOnSale && pool.remaining >= n && (isFirstPrice || pool.indexOf(category) !== -1));
-  const options = `${isFirstPrice ? '' : `/${category}`}${payment?.kind === 'card' ? ' --pay card' : ''}`;
+  const options = `${isFirstPrice ? '' : `/${category}`}${usesCard(payment) ? ' --pay card' : ''}`;
   return next && { name: next.spec.name, command: `buy ${n} ${next.spec.id}${options}` };
 }

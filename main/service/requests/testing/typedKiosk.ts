@@ -38,7 +38,7 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     links: { listKeys: { ids: [] } },
     outbox: { on() {} },
     window: null,
-    cards: { enter: () => null, find: () => undefined, findObstacle: () => null },
+    cards: { enter: () => null, find: () => undefined, findObstacle: () => null, findPaid: () => null },
   } as unknown as HandlerDeps;
   const requests = new Requests({ ...parts, submitter: new Submitter(parts), reprinter: new Reprinter(parts) }, createSession(shop));
 

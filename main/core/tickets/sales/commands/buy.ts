@@ -8,6 +8,7 @@ import { splitPrice } from '../../../../../shared/domain/events/packages';
 import { groupBy } from '../../../../../shared/domain/groupBy';
 import { roundToCoins } from '../../../../../shared/domain/money/money';
 import type { Payment, PaymentDetails } from '../../../../../shared/domain/money/payment';
+import { findCashGiven, isFree } from '../../../../../shared/domain/money/paymentKinds';
 import { computePaymentDetails } from '../../../../../shared/domain/money/takings';
 import type { SaleExtras } from '../../../../../shared/domain/sales/saleExtras';
 import type { Comp } from '../../../../../shared/domain/sales/sales';
@@ -193,20 +194,20 @@ export function resolvePayment(
   const { currency } = site;
   const money = (cents: number) => formatMoney(cents, site);
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
-  if (kind === 'free' && total > 0) return refuse(op, 'not_paid', 'not_free', money(total));
+  if (isFree({ kind }) && total > 0) return refuse(op, 'not_paid', 'not_free', money(total));
   // Nobody writes a check for nothing, so none must be looked for at closing.
   if (payment !== undefined && 'reference' in payment)
     return total === 0
       ? computePaymentDetails('free', 0, 0, currency)
       : computePaymentDetails(kind, total, total, currency, payment.reference);
-  if (payment?.kind === 'split') {
+  if (payment !== undefined && 'cash' in payment) {
     const isValidSplit = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
     return isValidSplit
       ? computePaymentDetails(kind, payment.cash, total, currency)
       : refuse(op, 'not_paid', 'part_unfit', money(total), money(payment.cash));
   }
   const due = roundToCoins(total, currency);
-  const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
+  const given = findCashGiven(payment) ?? due;
   if (given < due) return refuse(op, 'not_paid', 'not_paid', money(due), money(given), money(due - given));
   return computePaymentDetails(kind, given, total, currency);
 }

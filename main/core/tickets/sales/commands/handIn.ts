@@ -138,8 +138,7 @@ function recordReversal(
     for (const number of tickets) state.reserves.frozen.add(pool.spec.id, number);
   }
   if (status === 'cancelled') shifts.subtractSale(sale.shift, toTransaction(sale, currency));
-  else if (unpaid) shifts.addUnpaid(sale.shift, toRefund(sale, ticketIndexes, clerk, currency));
-  else shifts.addRefund(shift, toRefund(sale, ticketIndexes, clerk, currency));
+  else shifts.addRefund(toRefund(sale, ticketIndexes, clerk, currency), reversal, sale.shift, shift);
   sales.markReturned(sale, ticketIndexes, status);
   const afterClose = (status === 'cancelled' || unpaid === true) && shifts.isClosed(sale.shift);
   reversals.add({ ...reversal, at: Math.min(reversal.at, state.now), sale: sale.row, afterClose, slot });

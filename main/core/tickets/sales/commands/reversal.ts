@@ -4,7 +4,7 @@ import type { CancelCommand } from '../../../../../shared/commands/sales/cancel.
 import type { ReplaceCommand } from '../../../../../shared/commands/sales/replace.format';
 import type { VoidCommand } from '../../../../../shared/commands/sales/void.format';
 import type { RequestId } from '../../../../../shared/domain/ids';
-import { NO_REFUND, toPaidBack } from '../../../../../shared/domain/money/takings';
+import { decidePayback, type PaybackMarks, shareOut } from '../../../../../shared/domain/money/payback';
 import type { RestoredHold } from '../../../../../shared/domain/sales/sales';
 import type { CommandHandler, State, StateReader } from '../../handler';
 import { toRefund, toTransaction } from '../../money/shifts';
@@ -54,12 +54,9 @@ export function findCancelTarget(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
 }
 
-/**
- * Refunds tickets. Cash is paid from the drawer of the kiosk that makes the refund, even if the sale was paid into another drawer. If the
- * payment failed, no drawer pays: the sale's own shift expects that much less. A check that is handed back is booked like a failed payment.
- */
+/** Refunds tickets. `decidePayback` says what goes back, and which shifts bear it. */
 export const voidSale: CommandHandler<VoidCommand> = {
-  fingerprint: ({ sale, tickets = [], unpaid }) => (unpaid ? [sale, tickets, unpaid] : [sale, tickets]),
+  fingerprint: ({ sale, tickets = [], unpaid, cashTaken }) => [sale, tickets, ...(unpaid ? [unpaid] : []), ...(cashTaken ? ['cash'] : [])],
 
   apply(state, command, slot) {
     const { shifts, venueSettings } = state;
@@ -71,22 +68,26 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
     if (usedIndexes.length > 0 && command.manager !== true) return refuse('void', 'already_used', 'used_refund', command.sale);
     const part = selectTickets(sale, ticketIndexes);
-    const transaction = toRefund(sale, ticketIndexes, command.clerk, venueSettings!.currency);
-    const [total, refund] = [computeTotal(part), transaction.takings];
-    const { expects } = command;
-    const isHandedBack = handsCheckBack(state, sale, ticketIndexes, command);
-    const unpaid = isHandedBack || command.unpaid;
-    const shift = unpaid ? sale.shift : (command.shift ?? null);
-    if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
+    const { currency } = venueSettings!;
+    const total = computeTotal(part);
+    const validCents = computeTotal(selectTickets(sale, listValidIndexes(sale)));
+    const { booked, back, marks } = decidePayback(
+      { payment: sale.payment, validCents, isShiftOpen: sale.shift === null ? null : shifts.isOpen(sale.shift) },
+      { ...command, cents: total, isWhole: ticketIndexes.length === sale.returned.length },
+      currency,
+    );
+    const { expects, shift = null } = command;
+    if (expects !== undefined && (expects.cash !== booked.cash || expects.card !== booked.card))
       return refuse('void', 'price_changed', 'refund_changed', command.sale);
-    const shiftRefusal = unpaid ? null : shifts.checkOpen('void', shift);
+    const { ofSale, ofDrawer } = shareOut(booked, marks);
+    const shiftRefusal = ofDrawer && shifts.checkOpen('void', shift);
     if (shiftRefusal !== null) return shiftRefusal;
-    if (!shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
-    const restored = reverseTickets(state, slot, sale, ticketIndexes, { ...command, unpaid });
-    if (unpaid) shifts.addUnpaid(shift, transaction);
-    else shifts.addRefund(shift, transaction);
+    if ((ofSale && !shifts.hasCash(sale.shift, ofSale.cash)) || (ofDrawer && !shifts.hasCash(shift, ofDrawer.cash)))
+      return refuse('void', 'not_allowed', 'refund_short');
+    const restored = reverseTickets(state, slot, sale, ticketIndexes, command, marks);
+    shifts.addRefund(toRefund(sale, ticketIndexes, command.clerk, currency), marks, sale.shift, shift);
     const used = toItemTickets(selectTickets(sale, usedIndexes));
-    const money = command.unpaid ? { refund: NO_REFUND, unpaid: command.unpaid } : { refund: toPaidBack(refund, isHandedBack) };
+    const money = { refund: back, ...(command.unpaid && marks.unpaid && { unpaid: command.unpaid }) };
     return {
       ok: true,
       op: 'void',
@@ -100,12 +101,6 @@ export const voidSale: CommandHandler<VoidCommand> = {
     };
   },
 };
-
-/** Only a whole check can be handed back, and only while it is in an open drawer. Without a drawer, it is at hand only for an undo. */
-function handsCheckBack({ shifts }: StateReader, sale: Sale, ticketIndexes: readonly number[], { undo }: VoidCommand): boolean {
-  const isAtHand = sale.shift === null ? undo === true : shifts.isOpen(sale.shift);
-  return sale.payment.kind === 'check' && ticketIndexes.length === sale.returned.length && isAtHand;
-}
 
 /** Returns the sale that a command names, or a refusal if it is not in the log or was cancelled or fully refunded. */
 export function findLiveSale({ sales, reserves }: StateReader, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {
@@ -146,6 +141,7 @@ function reverseTickets(
   sale: Sale,
   ticketIndexes: readonly number[],
   command: CancelCommand | VoidCommand,
+  marks: PaybackMarks = {},
 ): RestoredHold | null {
   const { sales, shifts, reversals, inventory } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
@@ -155,9 +151,8 @@ function reverseTickets(
   sales.markReturned(sale, ticketIndexes, status);
   const { at, kiosk, clerk, approver = null } = command;
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
-  const unpaid = command.op === 'void' ? command.unpaid : undefined;
-  const afterClose = (status === 'cancelled' || unpaid === true) && shifts.isClosed(sale.shift);
-  reversals.add({ sale: sale.row, ticketIndexes, status, unpaid, afterClose, slot, at, kiosk, clerk, approver, reason });
+  const afterClose = (status === 'cancelled' || marks.unpaid === true) && shifts.isClosed(sale.shift);
+  reversals.add({ sale: sale.row, ticketIndexes, status, ...marks, afterClose, slot, at, kiosk, clerk, approver, reason });
   return command.restoresHold ? restoreHold(state, sale, unusedIndexes) : null;
 }
 
