@@ -1,13 +1,13 @@
 import { CATALOGUES } from '../shared/i18n';
 import { LANGUAGES } from '../shared/i18n/languages';
 import { sample } from '../shared/testing/depth';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { executeOk, saveSettings } from './helpers/api';
 import { goToScreen, openKioskWithShift, press, putInCart, resize, resultPanel, signIn, signOut, typeAmount } from './helpers/clerk';
 import { auditScreen, expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
 
 for (const language of sample(LANGUAGES, { quick: 2, all: 2 }))
-  test(`a clerk takes a check and an invoice, and a missing check is short: ${language}`, async ({ soloSite }) => {
+  test(`a clerk takes a check and an invoice, and a missing check is short: ${language}`, NIGHTLY, async ({ soloSite }) => {
     const { app, page } = await openKioskWithShift(soloSite);
     const { checks, payment, common, shift, result } = CATALOGUES[language];
     const dialog = page.getByRole('dialog').last();

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
 import { enterPin, goToScreen, openKioskWithShift, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
@@ -42,7 +42,7 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await expect(page.getByTestId('change-due')).toContainText('CHF\u00a07.45');
 });
 
-test('a sale is paid in parts, and is shown as sold once the terminal has approved the card', async ({ soloSite }) => {
+test('a sale is paid in parts, and is shown as sold once the terminal has approved the card', NIGHTLY, async ({ soloSite }) => {
   const { app, page } = await openKioskWithShift(soloSite);
   await goToScreen(page, 'Sell');
   await page.keyboard.press('2');

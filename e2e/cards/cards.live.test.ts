@@ -43,13 +43,13 @@ const CARDS = 'main/service/outbox/cardSales.ts';
 const OUTBOX = 'main/service/outbox/outbox.ts';
 const CARD_SALE = 'main/service/outbox/cardRules.ts';
 const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'faults'> & Partial<Customer>, RegExp][] = [
-  ['prints before the answer', [CARDS, 'this.isUnpaid(sale)', 'false'], { ending: 'approved', faults: {} }, /can be printed/],
   [
     'does not let a cancellation wait for the report',
     ['main/service/requests/sales/soldTickets.ts', 'return mustWait ?', 'return false ?'],
     { ending: 'cancel', faults: { 'during the sale': ['outage'] } },
     /cancellation was refused/,
   ],
+  ['prints before the answer', [CARDS, 'this.isUnpaid(sale)', 'false'], { ending: 'approved', faults: {} }, /can be printed/],
   [
     'does not save an approval',
     [
@@ -80,8 +80,8 @@ const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'fa
   ],
 ];
 
-// Cheaper tests cover the rules that the last three break.
-it.for(RED_VARIANTS.slice(0, byDepth({ quick: 3, all: 3, nightly: RED_VARIANTS.length })))(
+// Cheaper tests cover the rules that the others break.
+it.for(RED_VARIANTS.slice(0, byDepth({ quick: 1, all: 1, nightly: RED_VARIANTS.length })))(
   'a red variant is caught: it %s',
   async ([, patch, customer, caughtBy]) => {
     const folder = tempPath('red');
