@@ -14,7 +14,7 @@ const EVENT_OPTIONS = `--capacity 9 --price adult=5 --quota adult=2 --check-id a
 const FORMS: readonly (readonly [string, string?, string?])[] = [
   ['buy', '2 gala + 1 match/child', '--pay cash --given 50 --expects 24 --hold 12-1 --guest TEXT'],
   ['cancel', 'r1'],
-  ['void', '12-1', '--ticket 2 --manager --payment-failed --reason TEXT'],
+  ['void', '12-1', '--ticket 2 --manager --payment-failed --cash-taken --reason TEXT'],
   ['refunds', 'gala'],
   ['payment', '12-1 card'],
   ['payment', '12-1 check', '--reference TEXT'],
