@@ -51,6 +51,7 @@ const openShiftSchema = z.strictObject({
     cashIn: z.int().min(0),
     cashOut: z.int().min(0),
     drops: z.int().min(1).optional(),
+    dropsBack: z.int().min(1).optional(),
     rounding: z.int(),
   }),
 });
@@ -81,6 +82,7 @@ const recountSchema = z
   .strictObject(correctionFields)
   .omit({ cents: true })
   .extend({ shift: z.int().min(1), counted: centsSchema, reason: z.string(), checks: checkCountSchema.optional() });
+const takenBackSchema = z.strictObject({ ...correctionFields, shift: z.int().min(1), drop: z.string() });
 const countSchema = z.int().min(1).optional();
 
 /** The saved state of one event's ticket pool. See `Pool` for the fields. An optional field is omitted if it is zero, false or empty. */
@@ -227,6 +229,8 @@ export const snapshotHeaderSchema = z.strictObject({
   corrections: z.array(correctionSchema).readonly().optional(),
   /** Omitted if there are none. */
   recounts: z.array(recountSchema).readonly().optional(),
+  /** The safe drops that were taken back. */
+  takenBack: z.array(takenBackSchema).readonly().optional(),
   /** Oldest first. Omitted if there are none. */
   deposits: z.array(depositRecordSchema).readonly().optional(),
   /** How many shifts were closed before the log had deposits. Omitted if none were, or if none of them was banked. */

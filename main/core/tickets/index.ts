@@ -44,7 +44,7 @@ export { resolvePayment } from './sales/commands/buy';
 export { findNewHistory } from './sales/commands/handIn';
 export { findCancelTarget } from './sales/commands/reversal';
 export { findPickedUp, findRest, isClaimedHere } from './sales/pickUps';
-export { isUndo, type Reversal } from './sales/reversals';
+export { isUndo, listShares, markUnpaid, mayUndo, type Reversal } from './sales/reversals';
 export { SaleMatcher, type SaleReportFields } from './sales/saleRow';
 export {
   findTicketIndex,

@@ -440,6 +440,7 @@ const HEADER_ORDER: Record<keyof SnapshotHeader, null> = {
   lastShift: null,
   corrections: null,
   recounts: null,
+  takenBack: null,
   deposits: null,
   olderShifts: null,
   reserves: null,
