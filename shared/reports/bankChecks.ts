@@ -27,7 +27,7 @@ export function defineReferenced({ referenced }: DrawersReport, text: ReportText
       ...listColumns(text),
       shiftColumn(text, 'note'),
       sumColumn(text),
-      { label: texts.fate, place: 'below', cell: ({ fate }) => fate && texts.fates[fate], csv: 'status' },
+      { label: texts.status, place: 'below', cell: ({ fate }) => fate && texts.fates[fate], csv: 'status' },
     ],
     notes: ({ owed }) => [owed > 0 && texts.refunded(text.money(owed))],
     hint: texts.hint,

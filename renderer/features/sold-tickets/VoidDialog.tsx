@@ -11,6 +11,7 @@ import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { call } from '../../api/call';
 import { getSiteTime } from '../../api/clock';
 import { useRoute } from '../../api/queries';
+import { ignoreDoubleTap } from '../../input/touch';
 import { useDialogScan } from '../../input/useScan';
 import { messages } from '../../messages';
 import { ToggleButton } from '../../ui/Button';
@@ -182,7 +183,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
           {REASONS.map((key) => {
             const text = messages.voiding.reasons[key];
             return (
-              <ToggleButton key={key} pressed={cause === key} onClick={() => chooseCause(key)}>
+              <ToggleButton key={key} pressed={cause === key} onClick={ignoreDoubleTap(() => chooseCause(key))}>
                 {text}
               </ToggleButton>
             );

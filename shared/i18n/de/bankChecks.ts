@@ -35,7 +35,7 @@ export const checks: Catalogue['checks'] = {
   table: {
     title: 'Schecks und Rechnungen',
     reference: 'Referenz',
-    fate: 'Status',
+    status: 'Status',
     fates: {
       inDrawer: 'in der Kasse',
       tickedOff: 'abgehakt',

@@ -35,7 +35,7 @@ export const checks = {
   table: {
     title: 'Checks and invoices',
     reference: 'Reference',
-    fate: 'Status',
+    status: 'Status',
     fates: {
       inDrawer: 'in the drawer',
       tickedOff: 'ticked off',
