@@ -361,7 +361,7 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['clerk add ann --pin 1234 --may fly', /^there is no permission "fly"; permissions: all, or some of sell,/],
     ['clerk add operator --pin 1234', /^"operator" is not a valid clerk id/],
     ['clerk disable ann --pin 1234', 'clerk disable takes a clerk alone; change the rest with: clerk change ann'],
-    ['shift', 'say what to do with the drawer: shift open|float|close|in|out|drop <money>'],
+    ['shift', 'say what to do with the drawer: shift open|float|close|in|out|drop|take-back <money>'],
     ['shift open', 'say how much cash is in the drawer: shift open <money>'],
     ['shift in 5', 'say why: --reason TEXT'],
     ['shift in 0 --reason x', 'the amount must not be 0'],

@@ -239,6 +239,14 @@ function drawRecount(random: Random): Command {
   return { op: 'recount', ...fields, shift: random.int(1, 2), counted: random.pick([0, 1_700]), reason: 'Mistyped' };
 }
 
+/** Returns a drop, and three attempts to take it back: with too much, as it was, and once more. */
+function listTakingBack(shift: number, slot: number): Command[] {
+  const takeBack = (cents: number) => ({ kind: 'take-back', shift, cents, drop: `d${slot}` }) as const;
+  const actions = [{ kind: 'drop', shift, cents: 1 } as const, takeBack(1_000_000), takeBack(1), takeBack(1)];
+  const fields = { op: 'shift', kiosk: 1, clerk: 'ann', issued: 0, at: 0 } as const;
+  return actions.map((action, index) => ({ ...fields, requestId: `t${slot}-${shift}-${index}`, action }));
+}
+
 function throughJson(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
@@ -265,10 +273,7 @@ function drawLog(seed: number) {
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, shop, commands, at));
     const rareCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
     if (recountRandom.chance(0.1)) rareCommands.push(drawRecount(recountRandom));
-    for (const { shift, totals } of shop.shifts.openShifts.filter((open) => open.totals.drops !== undefined && slot % 3 === 0)) {
-      const action = { kind: 'take-back', shift, cents: slot % 2 === 0 ? 1 : totals.drops!, drop: `d${slot % 4}` } as const;
-      rareCommands.push({ op: 'shift', requestId: `t${slot}-${shift}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, action });
-    }
+    if (slot % 10 === 0) rareCommands.push(...shop.shifts.openShifts.flatMap(({ shift }) => listTakingBack(shift, slot)));
     value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rareCommands] };
   }
   return { seed, shop, entries };
