@@ -22,19 +22,20 @@ const fields = {
   unpaid: z.literal(true).optional(),
   /** Set with `unpaid` if the cash was taken. Only the rest has failed then, and the cash goes back from this drawer, as in any refund. */
   cashTaken: z.literal(true).optional(),
-  ...restoringFields,
   /** The refund amount shown to the clerk, in cents. If the actual amount differs, nothing is refunded. */
   expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
 };
 const requestSchema = z.strictObject({
   ...fields,
   ...requestFields,
+  ...restoringFields,
   /** The tickets to refund; by default, all valid ones. */
   tickets: requestedTicketsSchema.optional(),
 });
 const commandSchema = z.strictObject({
   ...fields,
   ...commandFields,
+  ...restoringFields,
   tickets: loggedTicketsSchema.optional(),
   /** The shift whose drawer pays the refund. */
   shift: shiftNumberSchema.optional(),
