@@ -1,10 +1,9 @@
-import { z } from 'zod';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { FencesByKind } from '../../shared/domain/site/fences';
 import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type Event, type Outcome, type StopReason } from '../core/engine';
 import type { AppliedEntry } from '../core/formats/appliedEntry';
-import { type JournalRecord, journalRecordSchema } from '../core/formats/journal';
+import type { JournalRecord } from '../core/formats/journal';
 import { findLedgerFault, type LedgerFault, type LedgerRecord, ledgerRecordSchema } from '../core/formats/ledger';
 import type { Message } from '../core/formats/messages';
 import type { Snapshot } from '../core/formats/snapshot';
@@ -15,6 +14,7 @@ import type { Identity } from '../paxos';
 import { PendingPairs } from './pendingPairs';
 import type { Random } from './random';
 import type { Scheduler } from './schedule';
+import { compiledRecordSchema } from './schemas';
 import { formatForTrace } from './trace';
 import { assertRule } from './violation';
 
@@ -86,9 +86,6 @@ const EMPTY_DISK: Omit<Disk, 'records'> = {
 const HISTORY_RETRY_MS = { min: 100, max: 2_000 };
 
 const FENCE_WRITE_MS = 10;
-
-/** Every record that a kiosk writes is validated, so the schema is compiled for speed. */
-const compiledRecordSchema = z.compile(journalRecordSchema);
 
 export type SimulatedConfig = Omit<EngineConfig, 'self' | 'firstRound' | 'createId' | 'random' | 'clock' | 'mayBootstrap' | 'keyring'>;
 

@@ -9,7 +9,6 @@ import { type CommandBody, type Outcome, TICK_MS } from '../core/engine';
 import type { AppliedEntry } from '../core/formats/appliedEntry';
 import { areOtherLogs, type Message, messageSchema } from '../core/formats/messages';
 import { fakeEnrolment } from '../core/tickets/fixtures';
-import { createQuickCheck } from '../io/mesh/quickCheck';
 import { ALPHA, type Identity, type Peer } from '../paxos';
 import { member } from '../paxos/fixtures';
 import { Checker } from './checker';
@@ -18,6 +17,7 @@ import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, type SimulatedConfi
 import { Lines } from './lines';
 import { Random } from './random';
 import { Scheduler } from './schedule';
+import { isMessage } from './schemas';
 import { formatForTrace } from './trace';
 import { Transit } from './transit';
 import { assertRule } from './violation';
@@ -39,7 +39,6 @@ const COMMON_WEIGHT = 0.02;
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
 const MAX_RECORDED_MESSAGES = 20_000;
-const isMessage = createQuickCheck(messageSchema);
 
 export interface SiteOptions {
   readonly seed: number;

@@ -2,11 +2,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { compileFunction } from 'node:vm';
-import { build, normalizePath, parseSync, type Rolldown } from 'vite';
+import { normalizePath, parseSync } from 'vite';
+import { Program } from './program';
 import type * as scenarios from './scenarios';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+const programs = new Map<string, Program>();
 
 export interface Patch {
   /** The path from the project's root. */
@@ -54,25 +55,12 @@ export function readPatched(patches: readonly Patch[]): Map<string, string> {
   return sources;
 }
 
-/** Returns the exports of `entry`, on a copy of the sources that has these patches. */
+/**
+ * Returns the exports of `entry`, on a copy of the sources that has these patches. Only the patched modules, and those that depend on them,
+ * are loaded anew. All copies share the others, whose schemas and hot functions are thus compiled only once.
+ */
 export async function loadPatched<T = Scenarios>(patches: readonly Patch[], entry = 'main/simulator/red/scenarios.ts'): Promise<T> {
-  const sources = readPatched(patches);
-  const { output } = (await build({
-    root: ROOT,
-    configFile: false,
-    logLevel: 'error',
-    plugins: [{ name: 'patches', enforce: 'pre', load: (id) => sources.get(id) }],
-    build: {
-      ssr: entry,
-      write: false,
-      target: 'esnext',
-      rolldownOptions: { treeshake: false, output: { format: 'cjs' } },
-    },
-  })) as Rolldown.RolldownOutput;
-  const [{ code, imports }] = output;
-  // An imported module would stay in memory for good, so the bundle is run as a function. It shares the packages with the test.
-  const packages = new Map(await Promise.all(imports.map(async (name) => [name, await import(name)] as const)));
-  const exports = {};
-  compileFunction(`'use strict';${code}`, ['exports', 'require'])(exports, (name: string) => packages.get(name));
-  return exports as T;
+  const program = programs.get(entry) ?? (await Program.build(normalizePath(path.join(ROOT, entry))));
+  programs.set(entry, program);
+  return (await program.load(readPatched(patches))) as T;
 }
