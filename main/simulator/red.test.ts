@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { DEPTH } from '../../shared/testing/depth';
 import { loadPatched, type Scenarios } from './red/patch';
 import savedSeeds from './red/seeds.json';
 import type { RedVariant } from './red/variant';
@@ -8,6 +9,8 @@ import { RED_VARIANTS } from './red/variants';
 /** The maximum number of seeds that are tried for each red variant. */
 const MAX_SEEDS = 400;
 const SITE_SIZES = [3, 5, 5, 4];
+/** How many steps of the phase with faults a control run goes beyond the violation. If that phase ends first, it runs to its end. */
+const CONTROL_MARGIN_STEPS = DEPTH === 'nightly' ? Number.POSITIVE_INFINITY : 20;
 
 /** The seed that last caught each variant. It is tried first, purely to save time. With QK_SAVE_SEEDS=1, the test rewrites the file. */
 const seeds = new Map(Object.entries(savedSeeds));
@@ -18,23 +21,39 @@ function saveSeed(name: string, seed: number): void {
   writeFileSync(new URL('red/seeds.json', import.meta.url), `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
 }
 
-function runSeed(code: Scenarios, seed: number, { faults = {}, reserves = false }: RedVariant): void {
-  code.runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, faults, reserves });
+function runSeed(code: Scenarios, seed: number, { faults = {}, reserves = false }: RedVariant, onStep: () => void): void {
+  code.runRandomSimulation({ seed, kiosks: SITE_SIZES[seed % SITE_SIZES.length]!, faults, reserves, onStep });
 }
 
-/** Returns the first seed with which the variant breaks the expected rule. Throws if there is none. */
-function findSeed(code: Scenarios, variant: RedVariant): number {
+/** Runs a seed for at least this many steps of its phase with faults. Returns how many have passed, which is infinite for a whole run. */
+function runControl(code: Scenarios, seed: number, variant: RedVariant, steps: number): number {
+  const enough = new Error('enough steps');
+  let step = 0;
+  try {
+    runSeed(code, seed, variant, () => {
+      if (++step > steps) throw enough;
+    });
+    return Number.POSITIVE_INFINITY;
+  } catch (error) {
+    if (error !== enough) throw error;
+    return steps;
+  }
+}
+
+/** Returns the first seed with which the variant breaks the expected rule, and the steps that it took. Throws if there is none. */
+function findSeed(code: Scenarios, variant: RedVariant): { readonly seed: number; readonly steps: number } {
   const otherErrors = new Set<string>();
   for (const seed of new Set([seeds.get(variant.name) ?? 1, ...Array.from({ length: MAX_SEEDS }, (_, index) => index + 1)])) {
+    let steps = 0;
     try {
-      runSeed(code, seed, variant);
+      runSeed(code, seed, variant, () => ++steps);
     } catch (error) {
       // The compiler does not see the patches, so one of them may use a name that no longer exists.
       if (error instanceof ReferenceError) throw error;
       const { message } = error as Error;
       if (!message.startsWith('liveness:') && variant.caughtBy.test(message)) {
-        console.log(`caught with seed ${seed}: ${message.slice(0, 140)}`);
-        return seed;
+        console.log(`caught with seed ${seed} after ${steps} steps: ${message.slice(0, 140)}`);
+        return { seed, steps };
       }
       otherErrors.add(message.slice(0, 140));
     }
@@ -43,10 +62,11 @@ function findSeed(code: Scenarios, variant: RedVariant): number {
 }
 
 describe('a red variant is caught:', () => {
-  /** A violation proves nothing unless the same run passes on this code, which has no patches. */
+  /** A violation proves nothing unless the same run gets past it on this code, which has no patches. */
   let control: Scenarios;
-  /** Many variants are caught by the same seed, and share its control run. */
-  const passedControls = new Set<string>();
+  /** Many variants are caught by the same seed or scenario, and share its control run. */
+  const passedSteps = new Map<string, number>();
+  const passedScenarios = new Set<RedVariant['scenario']>();
 
   beforeAll(async () => {
     control = await loadPatched([]);
@@ -56,14 +76,15 @@ describe('a red variant is caught:', () => {
     const { patches, scenario, caughtBy, faults, reserves } = variant;
     const broken = await loadPatched(patches);
     if (scenario !== undefined) {
-      scenario(control);
+      if (!passedScenarios.has(scenario)) scenario(control);
+      passedScenarios.add(scenario);
       expect(() => scenario(broken)).toThrow(caughtBy);
       return;
     }
-    const seed = findSeed(broken, variant);
+    const { seed, steps } = findSeed(broken, variant);
     const key = JSON.stringify([seed, faults, reserves]);
-    if (!passedControls.has(key)) runSeed(control, seed, variant);
-    passedControls.add(key);
+    const controlSteps = steps + CONTROL_MARGIN_STEPS;
+    if ((passedSteps.get(key) ?? 0) < controlSteps) passedSteps.set(key, runControl(control, seed, variant, controlSteps));
     if (process.env.QK_SAVE_SEEDS === '1') saveSeed(name, seed);
   });
 });

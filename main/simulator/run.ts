@@ -38,6 +38,8 @@ export interface RunOptions {
   readonly reserves?: boolean;
   readonly trace?: (line: string) => void;
   readonly faults?: Partial<Faults>;
+  /** Called before each step of the phase with faults. */
+  readonly onStep?: () => void;
 }
 
 export interface RunResult extends Readonly<RecoveryCounts> {
@@ -88,6 +90,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
   if (options.reserves) cutPowerAfterSettles(site, random, end);
   site.drawTimeout = () => (site.now < end && random.chance(IMPATIENT_CHANCE) ? random.int(TIMEOUT_MS.min, TIMEOUT_MS.max) : null);
   while (site.now < end) {
+    options.onStep?.();
     site.run(STEP_MS);
     injectFaults(site, random, faults, ids, diskRestorers);
     if (options.reserves) injectReserveFaults(site, random, ids, () => mayLoseData(site, ids));

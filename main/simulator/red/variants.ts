@@ -36,6 +36,8 @@ const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside
 /** Matches the errors raised when the product and the model disagree about which tickets are on hold, and so about how many are left. */
 const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_enough|unknown_hold))/;
 
+const sellThroughCheckpoints = (code: Scenarios) => code.sellThroughCheckpoints(1);
+
 const ENGINE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'votes before the disk has synced',
@@ -120,7 +122,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
         "$& this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });",
       ),
     ],
-    scenario: (code) => code.sellThroughCheckpoints(1),
+    scenario: sellThroughCheckpoints,
     caughtBy: /pending pair:/,
   },
   {
@@ -132,7 +134,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
         "this.requests.onCheckpoint(); this.enqueueInput({ type: 'snapshot', snapshot });",
       ),
     ],
-    scenario: (code) => code.sellThroughCheckpoints(1),
+    scenario: sellThroughCheckpoints,
     caughtBy: /pending pair:/,
   },
   {
@@ -281,6 +283,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
 ];
 
 const SET_BACK = 'if (now < before) this.holds.restore(now, this.available);';
+const jumpByAYear = ({ jumpAndReturn, YEAR_MS }: Scenarios) => jumpAndReturn(1, {}, 3, YEAR_MS);
 
 const CLOCK_VARIANTS: readonly RedVariant[] = [
   {
@@ -290,11 +293,7 @@ const CLOCK_VARIANTS: readonly RedVariant[] = [
   { name: 'lets the time undo a manual close', patches: [patch(POOL, SET_BACK, '$& if (now < before) this.isOpen = true;')] },
   { name: 'forgets the holds that lapsed', patches: [patch(POOL, SET_BACK, 'if (now < before) this.holds.lapsed = [];')] },
   { name: 'returns a hold whose tickets are sold', patches: [patch(POOL, 'restore(now, this.available)', 'restore(now, Infinity)')] },
-].map((variant) => ({
-  ...variant,
-  scenario: ({ jumpAndReturn, YEAR_MS }: Scenarios) => jumpAndReturn(1, {}, 3, YEAR_MS),
-  caughtBy: /after the clocks were corrected/,
-}));
+].map((variant) => ({ ...variant, scenario: jumpByAYear, caughtBy: /after the clocks were corrected/ }));
 
 const RESERVE_VARIANTS: readonly RedVariant[] = [
   {
