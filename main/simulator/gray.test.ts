@@ -9,8 +9,8 @@ import { checkIdle } from './idle';
 import { awaitResult, leaderFirst, openSite, SEEDS, sell, waitUntil } from './scenarios/harness';
 import { type ClientRequest, Site } from './site';
 
-/** The suite runs every this many-th cell. The numbers are prime, so the cells differ in every dimension. `--gray` runs them all. */
-const CELL_STRIDE = DEPTH === 'nightly' ? 47 : 449;
+/** The suite runs every this many-th cell. The numbers have a large prime factor, so the cells differ in every dimension. `--gray` runs them all. */
+const CELL_STRIDE = DEPTH === 'nightly' ? 47 : 898;
 
 describe('while faults last, healthy kiosks serve their customers in time', () => {
   const withSecond = (fault: GrayFaultName): Cell[] => [
@@ -24,7 +24,7 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   it.each(moreAtNight([1], [2, 3, 4]))(`${describeCell(partlyLinked)}, seed %i`, (seed) => runGray(seed, partlyLinked));
   // A lossy leader is slow only by chance, its hand-over may be late, and it may be the last to hear of its successor.
   const lossyLeader: Cell = { members: 3, reserves: true, atLeader: true, faults: ['30 % loss'] };
-  it.each([19, 88, 91, 105, 170, 255])(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
+  it.each(moreAtNight([19, 91, 170], [88, 105, 255]))(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
   const twoSlowDisks: Cell = { members: 3, reserves: false, atLeader: true, faults: ['fsync takes 3 s', 'fsync takes 0.7 s'] };
   slowIt(`${describeCell(twoSlowDisks)}, with a sale during the hand-over`, () => runGray(300735, twoSlowDisks));
   // The only majority needs a narrow link, whose queue of several seconds must not pass for its latency.

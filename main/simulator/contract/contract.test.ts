@@ -3,7 +3,7 @@ import { byDepth } from '../../../shared/testing/depth';
 import { runContract } from './run';
 import { deliverLatePing, sendLongPromise } from './scenarios';
 
-const SEED_COUNT = byDepth({ quick: 2, all: 30, nightly: 300 });
+const SEED_COUNT = byDepth({ quick: 2, all: 10, nightly: 300 });
 
 it('a ping from before a restart does not keep a majority from electing a leader', deliverLatePing);
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
+import { DEPTH, moreAtNight } from '../../../shared/testing/depth';
 import type { CommandBody } from '../../core/engine';
 import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import { exposeParts } from '../../core/engine/testing/parts';
@@ -25,18 +26,26 @@ import {
 } from './adversary';
 import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, sell, waitUntil } from './harness';
 
-describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news meets a %s key', (key) => {
-  const open = () => meetThief(key);
-  const falseEpoch = (attack: Attack) =>
-    toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), kiosk: 1, issued: attack.site.checker.length });
-
+describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news learns that it has met a %s key', (key) => {
   it('keeps its data if he tells the truth, and takes nothing after the entry that revokes him', () => {
-    const attack = open();
+    const attack = meetThief(key);
     attack.givePages([...attack.listMissed(), toBatch(addManager(1))]);
     expect(attack.kiosk.shop.clerks.size).toBe(0);
     attack.reunite();
     expect(attack.hasStartedOver).toBe(false);
   });
+
+  it('refuses a snapshot that has the true epochs and one of his own, but not his revocation', () => {
+    expect(offerSnapshotWithoutRevocation(key)).toBe(false);
+    expect(offerSnapshotWithoutRevocation(key, (epochs) => epochs.map((epoch) => ({ ...epoch, revoked: [] })))).toBe(false);
+  });
+});
+
+// The two keys differ only in the entry that revokes them.
+describe.each(moreAtNight(['stolen'], ['retired']))('a kiosk that has missed the news meets a %s key', (key) => {
+  const open = () => meetThief(key);
+  const falseEpoch = (attack: Attack) =>
+    toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), kiosk: 1, issued: attack.site.checker.length });
 
   it.each<[string, (attack: Attack) => readonly Value[]]>([
     ['no-ops instead of the news', (attack) => attack.listMissed().map(() => ({ kind: 'no-op' }))],
@@ -95,7 +104,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     expect([attack.hasStartedOver, attack.listForgeries()]).toEqual([true, []]);
   });
 
-  it.each([2 ** 20, 2 ** 32, 2 ** 33, Number.MAX_SAFE_INTEGER])(
+  it.each(moreAtNight([2 ** 32, Number.MAX_SAFE_INTEGER], [2 ** 20, 2 ** 33]))(
     'lets him depose nobody, and use up no rounds, with ballots up to %i',
     (max) => {
       const attack = open();
@@ -167,11 +176,6 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     site.start(ABSENT);
     attack.reunite();
     expect(attack.listForgeries()).toEqual([]);
-  });
-
-  it('refuses a snapshot that has the true epochs and one of his own, but not his revocation', () => {
-    expect(offerSnapshotWithoutRevocation(key)).toBe(false);
-    expect(offerSnapshotWithoutRevocation(key, (epochs) => epochs.map((epoch) => ({ ...epoch, revoked: [] })))).toBe(false);
   });
 
   describe.each([
@@ -389,7 +393,7 @@ describe.each([
   });
 
   it('leaves no vote after a change remove that has succeeded, whenever the kiosk comes', () => {
-    for (let delayMs = 0; delayMs < 400; delayMs += 25) {
+    for (let delayMs = 0; delayMs < 400; delayMs += DEPTH === 'nightly' ? 25 : 125) {
       const { site } = open();
       site.start(SPARE);
       site.run(delayMs);

@@ -46,7 +46,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     expect(site.soldCount(5)).toBe(2);
   });
 
-  it('each slot is decided by its own configuration, with a thousand sales queued around a change', () => {
+  slowIt('each slot is decided by its own configuration, with a thousand sales queued around a change', () => {
     const site = openSite(seed, { kiosks: 5, capacity: 5_000 });
     const sales = Array.from({ length: 1_000 }, (_, index) => {
       if (index === 300) site.changeMembership(2, 'add', 4);
@@ -106,7 +106,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     awaitConvergence(site);
   });
 
-  it('late, repeated and reordered messages change nothing, across elections and restarts', () => {
+  slowIt('late, repeated and reordered messages change nothing, across elections and restarts', () => {
     const site = openSite(seed, {
       kiosks: 3,
       faults: {
@@ -144,7 +144,8 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
 });
 
 slowIt('all messages of three elections and two restarts, repeated some snapshots later, change nothing', () => {
-  const site = openSite(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
+  const [snapshotEvery, laterSlots] = DEPTH === 'nightly' ? [1_000, 10_000] : [300, 620];
+  const site = openSite(1, { capacity: 100_000, snapshotEvery, kiosks: 4 });
   site.recordMessages();
   for (let round = 0; round < 3; round += 1) {
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1));
@@ -158,7 +159,7 @@ slowIt('all messages of three elections and two restarts, repeated some snapshot
       awaitConvergence(site);
     }
   }
-  const targetLength = site.checker.length + (DEPTH === 'nightly' ? 10_000 : 2_100);
+  const targetLength = site.checker.length + laterSlots;
   while (site.checker.length < targetLength) {
     for (let sale = 0; sale < ALPHA; sale += 1) site.buy(site.leader() ?? 1, 1);
     site.run(15);

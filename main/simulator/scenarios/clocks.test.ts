@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { PERMISSIONS } from '../../../shared/constants';
-import { sample } from '../../../shared/testing/depth';
+import { DEPTH, moreAtNight } from '../../../shared/testing/depth';
 import { createSession, hashTestPin } from '../../service/signIn/testing/session';
 import { EPOCH_MS } from '../kiosk';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
@@ -37,49 +37,49 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
   });
 });
 
-describe.each(sample([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 * HOUR_MS, 10 * YEAR_MS, 100 * YEAR_MS], { all: 2 }))(
-  'a clock that is off by %i ms',
-  (errorMs) => {
-    const isPossible = errorMs >= -YEAR_MS && errorMs <= 10 * YEAR_MS;
-    const seed = 1 + (Math.abs(errorMs / HOUR_MS) % 7);
+/** By day: clocks that are behind and ahead, by a possible and by an impossible time. */
+const CLOCK_ERRORS_MS = moreAtNight([-70 * YEAR_MS, -YEAR_MS, 13 * HOUR_MS, 100 * YEAR_MS], [-10 * YEAR_MS, -13 * HOUR_MS, 10 * YEAR_MS]);
 
-    it.each(['leader', 'follower', 'power cut'])('neither leads nor stops the only other kiosk that runs: %s', (fault) => {
-      const site = openSite(seed);
-      execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: fromNow(site, HOUR_MS) } });
-      awaitConvergence(site);
-      const [leader, follower, dead] = leaderFirst(site);
-      const [wrong, healthy] = fault === 'leader' ? [leader, follower] : [follower, leader];
-      site.crash(dead);
-      site.kiosk(wrong).wallClockErrorMs = errorMs;
-      if (fault === 'power cut') {
-        for (const id of [wrong, healthy]) site.crash(id);
-        for (const id of [wrong, healthy]) site.start(id);
-      }
-      for (const id of [healthy, wrong, healthy, healthy]) {
-        site.run(3_000);
-        expect(awaitResult(site, site.buy(id, 1), 1_500)).toMatchObject({ ok: true });
-        expect(Math.abs(site.kiosk(id).shop.now - EPOCH_MS - site.now)).toBeLessThan(5_000);
-      }
-      expect(site.leader()).toBe(healthy);
-      expect(site.view(healthy).clockDispute?.wrong).toEqual(isPossible ? [] : [wrong]);
-    });
+describe.each(CLOCK_ERRORS_MS)('a clock that is off by %i ms', (errorMs) => {
+  const isPossible = errorMs >= -YEAR_MS && errorMs <= 10 * YEAR_MS;
+  const seed = 1 + (Math.abs(errorMs / HOUR_MS) % 7);
 
-    it.each([
-      [1, 1],
-      [3, 2],
-      [5, 2],
-      [5, 5],
-    ])('does no lasting harm to %i members if %i have it for a while', (initialMembers, wrongCount) => {
+  it.each(['leader', 'follower', 'power cut'])('neither leads nor stops the only other kiosk that runs: %s', (fault) => {
+    const site = openSite(seed);
+    execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: fromNow(site, HOUR_MS) } });
+    awaitConvergence(site);
+    const [leader, follower, dead] = leaderFirst(site);
+    const [wrong, healthy] = fault === 'leader' ? [leader, follower] : [follower, leader];
+    site.crash(dead);
+    site.kiosk(wrong).wallClockErrorMs = errorMs;
+    if (fault === 'power cut') {
+      for (const id of [wrong, healthy]) site.crash(id);
+      for (const id of [wrong, healthy]) site.start(id);
+    }
+    for (const id of [healthy, wrong, healthy, healthy]) {
+      site.run(3_000);
+      expect(awaitResult(site, site.buy(id, 1), 1_500)).toMatchObject({ ok: true });
+      expect(Math.abs(site.kiosk(id).shop.now - EPOCH_MS - site.now)).toBeLessThan(5_000);
+    }
+    expect(site.leader()).toBe(healthy);
+    expect(site.view(healthy).clockDispute?.wrong).toEqual(isPossible ? [] : [wrong]);
+  });
+
+  // Of five members, a minority and all have the wrong clock. One error is enough for them by day.
+  const ofFive = DEPTH === 'nightly' || errorMs === 13 * HOUR_MS ? [2, 5] : [];
+  it.each([[1, 1], [3, 2], ...ofFive.map((wrongCount) => [5, wrongCount])] as [number, number][])(
+    'does no lasting harm to %i members if %i have it for a while',
+    (initialMembers, wrongCount) => {
       expect(jumpAndReturn(seed, { initialMembers }, wrongCount, errorMs)).toBe(isPossible && 2 * wrongCount > initialMembers);
-    });
+    },
+  );
 
-    // A kiosk that starts alone with an impossible clock sells nothing.
-    const restarts = isPossible ? ([[], ['before'], ['before', 'after']] as const) : ([[]] as const);
-    it.each(restarts.map((when) => [when]))('does not date an offline sale, with restarts %j', (when) => {
-      sellOfflineWithWrongClock(seed, errorMs, when);
-    });
-  },
-);
+  // A kiosk that starts alone with an impossible clock sells nothing.
+  const restarts = isPossible ? ([[], ['before'], ['before', 'after']] as const) : ([[]] as const);
+  it.each(restarts.map((when) => [when]))('does not date an offline sale, with restarts %j', (when) => {
+    sellOfflineWithWrongClock(seed, errorMs, when);
+  });
+});
 
 it.each([1, 2])('a refund needs a manager while kiosk %i is a week slow, and only one other kiosk runs', async (slow) => {
   const site = openSite(1);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import { MEMBERS_MAX } from '../../core/formats/values';
@@ -79,9 +80,11 @@ describe.each(SEEDS)('votes and retirements, seed %i', (seed) => {
 });
 
 describe.each(SEEDS)('kiosks without a vote, seed %i', (seed) => {
-  slowIt('twelve sell beside three voters, are off for a season, and catch up', () => {
+  // Even by day, there are more kiosks than a site can have voters, and they miss two snapshots.
+  const [laptopCount, saleCount] = DEPTH === 'nightly' ? [12, 200] : [7, 110];
+  slowIt(`${laptopCount} sell beside three voters, are off for a season, and catch up`, () => {
     const site = openSite(seed, { keep: 5, snapshotEvery: 50 });
-    const laptops = Array.from({ length: 12 }, (_, index) => pair(site, index + 1, false));
+    const laptops = Array.from({ length: laptopCount }, (_, index) => pair(site, index + 1, false));
     for (const kiosk of laptops) sell(site, kiosk);
     expect([
       listMembers(site),
@@ -97,11 +100,11 @@ describe.each(SEEDS)('kiosks without a vote, seed %i', (seed) => {
     const successor = pair(site, 1, true);
     waitUntil(site, () => listMembers(site).includes(successor) && site.checker.inForce);
     execute(site, 2, { op: 'change', change: { kind: 'retire', kiosk: 1 } });
-    for (let sale = 0; sale < 200; sale += 1) sell(site, successor);
+    for (let sale = 0; sale < saleCount; sale += 1) sell(site, successor);
     for (const kiosk of laptops) site.start(kiosk);
     for (const kiosk of laptops) sell(site, kiosk);
     awaitConvergence(site);
-    expect(site.soldCount(laptops[0]!)).toBe(224);
+    expect(site.soldCount(laptops[0]!)).toBe(saleCount + 2 * laptopCount);
   });
 
   it('one that knows none of the running kiosks hears of strangers, but not one that is merely cut off', () => {

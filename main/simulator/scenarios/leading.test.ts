@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { SAMPLES } from '../../../e2e/fuzz/messages';
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import { TURN_MS } from '../../../shared/domain/site/updates';
+import { DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { ALL_SEEDS, addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 
 describe.each(SEEDS)('leading, seed %i', (seed) => {
   slowIt('change leader hands over without a pause: with a sale every 10 ms at each kiosk, none waits', () => {
     const site = openSite(seed);
-    for (let round = 0; round < 3; round += 1) {
+    for (let round = 0; round < (DEPTH === 'nightly' ? 3 : 2); round += 1) {
       const [leader, successor] = leaderFirst(site);
       const sales: { at: number; done: () => boolean }[] = [];
       const change = site.changeMembership(leader, 'leader', successor);

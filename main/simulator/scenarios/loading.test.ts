@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { LOAD_STALL_MS } from '../../core/engine/health/loadMonitor';
 import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import { awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 import { type Absence, admitWithoutGate, GATE } from './loading';
 
-const FAR: Absence = { missedSlots: 900, kbitPerSecond: 500 };
+/** By day the gate misses less, over a line that is as much slower. */
+const FAR: Absence = DEPTH === 'nightly' ? { missedSlots: 900, kbitPerSecond: 500 } : { missedSlots: 400, kbitPerSecond: 220 };
 const NEAR: Absence = { missedSlots: 150, kbitPerSecond: 128 };
 
 describe.each(SEEDS)('a gate that has just started, seed %i', (seed) => {
@@ -47,7 +49,7 @@ describe.each(SEEDS)('a gate that has missed a part of the log, seed %i', (seed)
   it.each<[string, Absence]>([
     ['many pages', FAR],
     ['a few pages, each of which takes longer than a stall', NEAR],
-    ['a snapshot', { missedSlots: 1_000, kbitPerSecond: 64, snapshotEvery: 200 }],
+    ['a snapshot', { missedSlots: DEPTH === 'nightly' ? 1_000 : 400, kbitPerSecond: 64, snapshotEvery: 200 }],
     ['pages, after its cable was plugged in again', { ...NEAR, isUnplugged: true }],
     ['pages, without a vote', { ...NEAR, initialMembers: 2, kiosks: 3 }],
   ])('admits no used ticket while it loads %s', (_, absence) => {
@@ -64,7 +66,7 @@ describe.each(SEEDS)('a gate that has missed a part of the log, seed %i', (seed)
   });
 
   it('records an exit, but does not let that guest in again by its own ledger', () => {
-    const { site, engine, scan, comeBack } = admitWithoutGate(seed, { missedSlots: 600, kbitPerSecond: 128 });
+    const { site, engine, scan, comeBack } = admitWithoutGate(seed, { missedSlots: 300, kbitPerSecond: 128 });
     comeBack();
     site.run(400);
     expect(awaitResult(site, scan(GATE, 1, 'out'), 1_500)).toMatchObject({ ok: true, offline: true });

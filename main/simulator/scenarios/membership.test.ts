@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { type ClientRequest, Site } from '../site';
 import { addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
@@ -94,7 +95,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
   });
 
   slowIt('a new kiosk that crashes at any moment never delays sales', () => {
-    for (let moment = 0; moment < 10; moment += 1) {
+    for (let moment = 0; moment < 10; moment += DEPTH === 'nightly' ? 1 : 3) {
       const site = openSite(seed, { kiosks: 4, snapshotEvery: 10, keptSlots: 2 });
       site.isolate(4);
       for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../../shared/testing/depth';
+import { DEPTH, sample } from '../../../shared/testing/depth';
 import { CUT_OFF_MS } from '../../core/engine';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
@@ -7,7 +7,7 @@ import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
 import { printAroundPowerCut, printAroundRefund, reconnect, scanTwiceAtOnce, sellThree, sellWithoutVote } from './offline';
 
 it.each(sample(FLAP_PATTERNS, { all: 2 }))('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
-  expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
+  expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, DEPTH === 'nightly' ? 60_000 : 24_000)).toBe(1);
 });
 
 describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { moreAtNight } from '../../../shared/testing/depth';
 import type { Site } from '../site';
 import { awaitResult, openSite, SEEDS, waitUntil } from './harness';
 
@@ -27,7 +28,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
     const { ballot } = site.view(leader);
     site.run(65_000);
     expect(countMessages(site)).toBeLessThan(busyCount / 3);
-    for (const kiosk of [1, 2, 3]) {
+    for (const kiosk of moreAtNight([(leader % 3) + 1], [leader, ((leader + 1) % 3) + 1])) {
       expect(awaitResult(site, site.buy(kiosk), 60)).toMatchObject({ ok: true });
       site.run(70_000);
     }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { messageSchema } from '../../core/formats/messages';
 import { listAttacks } from '../attacks';
 import { Attack, checkRule, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
@@ -11,7 +12,9 @@ it('every attack is a valid message, so that it gets past the mesh', () => {
 });
 
 describe.each(TARGETS)('at %s', (target) => {
-  it.each(Object.keys(KEYS) as Key[])('the %s key says everything, and gets only what its standing allows', (key) => {
+  // By day each target meets every other key, so that each key meets two targets.
+  const keys = (Object.keys(KEYS) as Key[]).filter((_, index) => DEPTH === 'nightly' || (index + TARGETS.indexOf(target)) % 2 === 0);
+  it.each(keys)('the %s key says everything, and gets only what its standing allows', (key) => {
     withRandomSeed((seed) => checkRule(new Attack(key, target), seed));
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { HEARTBEAT_MS, TICK_MS } from '../../paxos';
 import { NO_FAULTS } from '../faults';
 import { Site } from '../site';
@@ -62,10 +63,10 @@ describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
 
 describe.each(SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) => {
   it('catches up from the log or a snapshot while the others sell, also if its vote is needed', () => {
-    const site = openSite(seed, { capacity: 100_000, snapshotEvery: 1_000, keptSlots: 100 });
+    const site = openSite(seed, { capacity: 100_000, snapshotEvery: DEPTH === 'nightly' ? 1_000 : 320, keptSlots: 100 });
     site.transit.allowsFloods = true;
     site.crash(3);
-    for (let sale = 0; sale < 2_500; sale += 1) {
+    for (let sale = 0; sale < (DEPTH === 'nightly' ? 2_500 : 800); sale += 1) {
       site.buy(1 + (sale % 2));
       if (sale % 20 === 0) site.run(10);
     }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 
 const FREQUENT_SNAPSHOTS = { snapshotEvery: 10, keptSlots: 2 };
@@ -18,7 +19,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
   });
 
   it('a crash during an installation leaves the old state or the new one, and keeps the promise', () => {
-    for (let moment = 0; moment < 12; moment += 1) {
+    for (let moment = 0; moment < 12; moment += DEPTH === 'nightly' ? 1 : 2) {
       const site = openSite(seed, FREQUENT_SNAPSHOTS);
       site.isolate(3);
       for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));

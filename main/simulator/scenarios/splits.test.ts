@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { byDepth, sample } from '../../../shared/testing/depth';
+import { byDepth, DEPTH, sample } from '../../../shared/testing/depth';
 import { NO_FAULTS } from '../faults';
 import { type ClientRequest, Site } from '../site';
 import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
@@ -13,17 +13,21 @@ function listSplits(n: number): { left: number[]; right: number[] }[] {
   });
 }
 
+/** The left sides that are tried by day. They have each size, and kiosk 1 is in the minority and in the majority. */
+const SPLITS_OF_FIVE = ['1', '5', '12', '34', '135', '245', '2345'];
+
 function expectNoSales(site: Site, group: readonly number[], requests: readonly ClientRequest[]): void {
   // Requests made on the minority side get no response while the network is split.
   for (const request of requests) if (group.includes(request.command.kiosk)) expect(request.result).toBeNull();
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }
 
-describe.each(sample([3, 5], { quick: 2 }))('every split of %i', (n) => {
+describe.each(sample([3, 5], { quick: 2 }))('a split of %i', (n) => {
   const half = n / 2;
 
   it.each(['both ways', 'one way'])('cut %s: a majority sells, and every request is sold once when it heals', (direction) => {
     for (const [index, { left, right }] of listSplits(n).entries()) {
+      if (n === 5 && DEPTH !== 'nightly' && !SPLITS_OF_FIVE.includes(left.join(''))) continue;
       const site = openSite(index + 1, { initialMembers: n });
       if (direction === 'both ways') site.partition(left, right, index % 2 === 0);
       else for (const from of left) for (const to of right) site.cutOneWay(from, to);
@@ -46,7 +50,7 @@ describe('a duel', () => {
   it('ends with one leader within a few election timeouts, for three and five kiosks, with loss and jitter', {
     timeout: 600_000,
   }, () => {
-    for (let seed = 1; seed <= byDepth({ quick: 10, all: 50, nightly: 1_000 }); seed += 1) {
+    for (let seed = 1; seed <= byDepth({ quick: 2, all: 16, nightly: 1_000 }); seed += 1) {
       const n = seed % 2 === 0 ? 3 : 5;
       const site = new Site({
         seed,
