@@ -8,6 +8,7 @@ import { HELP_TEXT } from '../../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../../shared/api/requests';
 import type { Response, ShowResponse } from '../../../shared/api/responses';
 import type { ShowRequest } from '../../../shared/commands/site/show';
+import { DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { skipBecause } from '../../../shared/testing/skip';
 import { slowIt } from '../../../shared/testing/slow';
@@ -374,8 +375,8 @@ describe('a prompt', () => {
     },
   );
 
-  slowIt('takes thousands of lines', async () => {
-    const count = 3_000;
+  slowIt('takes more lines than the kiosk handles at once', async () => {
+    const count = DEPTH === 'nightly' ? 3_000 : 1_200;
     const service = await serve(createHealthyService());
     const client = startClient('--json');
     // On a busy machine, the last line waits for its turn longer than a client does by default.

@@ -10,7 +10,7 @@ import { MAX_EVENTS, UID_LENGTH_MAX } from '../../../shared/constants';
 import { parseDayRange } from '../../../shared/domain/day';
 import { getEventPhase, isOnDay } from '../../../shared/domain/events/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../../shared/testing/calendar';
-import { DEPTH } from '../../../shared/testing/depth';
+import { byDepth, DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import type { ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
@@ -372,7 +372,8 @@ describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (k
   const listQuestions = async (times: readonly string[]) =>
     (await importGames('--dry-run', ...toGames(times))).games!.map(({ similar }) => similar !== undefined);
 
-  it.each([2, 3])('keeps the order of %i games wherever they move, also if the import is interrupted', (n) => {
+  const counts = byDepth({ quick: kind === 'new' ? [2] : [], all: kind === 'new' ? [2, 3] : [2], nightly: [2, 3] });
+  it.each(counts)('keeps the order of %i games wherever they move, also if the import is interrupted', (n) => {
     const slots = DEPTH === 'nightly' ? TIMES : [TIMES[0]!, ...TIMES.slice(2, 5), TIMES[6]!];
     for (const times of choose(n, slots))
       for (let limit = 0; limit < n; limit += 1)

@@ -474,7 +474,7 @@ describe('generated files', () => {
     };
   }
 
-  const numRuns = byDepth({ quick: 100, all: 100, nightly: 5_000 });
+  const numRuns = byDepth({ quick: 40, all: 40, nightly: 5_000 });
 
   it('admit exactly the good codes, once a manager has answered what the client prints', async () => {
     const file = tempPath('generated');

@@ -2,7 +2,9 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PAGE_BYTES } from '../../../shared/constants';
+import { moreAtNight } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
+import { slowDescribe, slowIt } from '../../../shared/testing/slow';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { type Message, messageSchema } from '../../core/formats/messages';
 import { chainHash, INITIAL_HASH } from '../../core/tickets';
@@ -151,7 +153,7 @@ describe('missing history', () => {
     expect(receiver.history.firstSlot).toBe(1);
   });
 
-  it('in a damaged or deleted file is noticed when it is read, and fetched again', async () => {
+  slowIt('in a damaged or deleted file is noticed when it is read, and fetched again', async () => {
     const entries = makeLog(ENTRY_COUNT);
     const sender = await TestKiosk.open('sender');
     const owner = await TestKiosk.open('owner');
@@ -192,7 +194,7 @@ describe('missing history', () => {
   });
 });
 
-describe('an entry that is too large for a message', () => {
+slowDescribe('an entry that is too large for a message', () => {
   /** Returns 30 entries, of which slots 10 and 11 take 1.5 MB each. Kiosks differ in their ballots, which are not hashed. */
   function makeLargeLog(round: number): AppliedEntry[] {
     let hash = INITIAL_HASH;
@@ -203,7 +205,7 @@ describe('an entry that is too large for a message', () => {
     });
   }
 
-  it.for([1, 2, 3, 4])(
+  it.for(moreAtNight([1], [2, 3, 4]))(
     'arrives in slices, although messages are lost or doubled, sources go, and one is silent (seed %i)',
     async (seed) => {
       const random = new Random(seed);

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { byDepth } from '../../../shared/testing/depth';
+import { byDepth, DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { Random } from '../../simulator/random';
 import { loadPatched, type Patch, patch } from '../../simulator/red/patch';
@@ -39,11 +39,15 @@ it('lets the printer wait for two syncs between tickets, and for no round trip o
 });
 
 describe.each(SETTINGS)('the rules of printing hold for %s', (_, setting) => {
-  for (const fault of FAULTS) slowIt(`with this fault at every step: ${fault}`, () => strikeAtEveryStep(Order, setting, [fault]));
+  // By day the usual setting gets every fault. Each of the others gets the power cut, and every third of the rest.
+  const turn = SETTINGS.findIndex(([, other]) => other === setting) % 3;
+  const getsAll = DEPTH === 'nightly' || setting === USUAL;
+  for (const fault of FAULTS.filter((fault, index) => getsAll || fault === 'power cut' || index % 3 === turn))
+    slowIt(`with this fault at every step: ${fault}`, () => strikeAtEveryStep(Order, setting, [fault]));
 
   it('with three faults at random steps', async () => {
     const { stepCount } = await new Order(setting).play();
-    for (let seed = 1; seed <= byDepth({ quick: 5, all: 60, nightly: 3_000 }); seed += 1) {
+    for (let seed = 1; seed <= byDepth({ quick: 5, all: 20, nightly: 3_000 }); seed += 1) {
       const random = new Random(seed);
       const step = random.int(0, stepCount);
       const plan: Plan = [0, 1, 2].map(() => [step + random.int(0, 24), random.pick(FAULTS)]);

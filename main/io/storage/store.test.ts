@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { cp, mkdir, readdir, readFile, realpath, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../../shared/testing/platform';
 import { slowIt } from '../../../shared/testing/slow';
@@ -151,8 +152,11 @@ describe('the journal', () => {
 describe('a damaged journal', () => {
   const groups = [[accept(1)], [accept(2), accept(3)], [{ t: 'promise' as const, ballot: ballot(9) }, accept(10), accept(11, 'Zoë')]];
 
+  /** Sixty records have every kind of record and every size of group. */
+  const RECORD_COUNT = DEPTH === 'nightly' ? 300 : 60;
+
   function longGroups(): JournalRecord[][] {
-    const records: JournalRecord[] = Array.from({ length: 300 }, (_, index) => {
+    const records: JournalRecord[] = Array.from({ length: RECORD_COUNT }, (_, index) => {
       const slot = index + 1;
       if (slot % 20 === 0) return accept(slot, slot % 40 === 0 ? 'Zoë' : 'ann');
       return slot % 7 === 0 ? { t: 'promise', ballot: ballot(slot) } : { t: 'commit', commitIndex: slot };
@@ -193,10 +197,10 @@ describe('a damaged journal', () => {
     await expectSetAside(await readIncarnation(), /is damaged at byte/);
   });
 
-  slowIt('of 300 records is refused after any single bit flip', async () => {
+  slowIt(`of ${RECORD_COUNT} records is refused after any single bit flip`, async () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
-    expect(scan(bytes).payloads.length).toBeGreaterThan(300);
+    expect(scan(bytes).payloads.length).toBeGreaterThan(RECORD_COUNT);
     const lineEnds = [...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1);
     // The scanner keeps no state between append groups, so each bit flip is scanned from the start of its group only. A sample of the flips
     // is also scanned from the start of the file.
@@ -214,7 +218,7 @@ describe('a damaged journal', () => {
     expect(undetectedBits).toEqual([]);
   });
 
-  slowIt('of 300 records, cut at any byte, has only complete records and is recognized as torn', async () => {
+  slowIt(`of ${RECORD_COUNT} records, cut at any byte, has only complete records and is recognized as torn`, async () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     const allPayloads = scan(bytes).payloads;
@@ -240,7 +244,7 @@ describe('a damaged journal', () => {
     }
   });
 
-  it('makes the kiosk join again after a bit flip in its head, its last byte, or anywhere between', async () => {
+  slowIt('makes the kiosk join again after a bit flip in its head, its last byte, or anywhere between', async () => {
     await writeJournal(longGroups());
     const bytes = await readFile(journalFile());
     const marker = await readFile(path.join(options.folder, 'journal.exists'));
@@ -425,7 +429,7 @@ describe('a data folder', () => {
     await expectSetAside(oldIncarnation, /is older than what this kiosk has written there/);
   });
 
-  it('is not trusted if any bit of the number in its high-water mark has flipped', async () => {
+  slowIt('is not trusted if any bit of the number in its high-water mark has flipped', async () => {
     await writeJournal([[accept(1)]]);
     const oldIncarnation = await readIncarnation();
     const file = path.join(options.marksFolder, oldIncarnation);

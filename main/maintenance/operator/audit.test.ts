@@ -6,6 +6,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import type { Enrolment } from '../../../shared/domain/site/enrolment';
 import { toKnownKey } from '../../../shared/domain/site/keys';
+import { DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { unwrap } from '../../app/cli/command';
 import { cli } from '../../app/cli/testing/run';
@@ -237,7 +238,7 @@ describe('a backup file', () => {
     });
     const text = gunzipSync(await readFile(file)).toString();
     const tamperedFile = tempPath('other.export');
-    for (let offset = 0; offset < text.length; offset += 997) {
+    for (let offset = 0; offset < text.length; offset += DEPTH === 'nightly' ? 997 : 2_999) {
       const letter = text[offset] === '1' ? '2' : '1';
       await writeFile(tamperedFile, gzipSync(text.slice(0, offset) + letter + text.slice(offset + 1)));
       const openResult = await openSource(tamperedFile);

@@ -2,7 +2,7 @@ import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { listPinnedEnrolments } from '../../../shared/domain/site/site';
-import { byDepth } from '../../../shared/testing/depth';
+import { byDepth, DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { IS_WINDOWS } from '../../../shared/testing/platform';
 import { skipAllBecause } from '../../../shared/testing/skip';
@@ -30,6 +30,8 @@ const { createTestSite, UID, useCheapKeyDerivation } = await import('./testing/s
 skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, which Windows does not offer' : null);
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 8, nightly: 80 }));
+/** By day, the cuts end early once they have reached every kind of evidence. */
+const SEED_COUNT_MIN = DEPTH === 'nightly' || process.env.QK_SEEDS ? SEED_COUNT : 2;
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1);
 const FOLDER = `${MOUNT_POINT}/kiosk-1`;
 const CODE = '7QK2M-0DX9T-ZB41H-RW6NE';
@@ -184,6 +186,7 @@ it.for(Object.entries(SETTINGS))(
   async ([, setting]) => {
     const site = await createTestSite(tempPath('site'), 3);
     const location = unwrap(await locateKiosk(OWNER, { site, data: FOLDER }));
+    const wanted = ['snapshot', 'journal', ...(setting.isCutOff ? ['offline', 'offlineScans'] : ['uncertain'])];
     const reached = new Set<string>();
     for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
       const kinds = await checkOnePowerCut(setting, location, seed).catch((error: Error) => {
@@ -191,8 +194,8 @@ it.for(Object.entries(SETTINGS))(
         throw error;
       });
       for (const kind of kinds) reached.add(kind);
+      if (seed + 1 - FIRST_SEED >= SEED_COUNT_MIN && wanted.every((kind) => reached.has(kind))) break;
     }
-    const wanted = ['snapshot', 'journal', ...(setting.isCutOff ? ['offline', 'offlineScans'] : ['uncertain'])];
     if (SEED_COUNT >= 8) expect([...reached]).toEqual(expect.arrayContaining(wanted));
   },
 );

@@ -22,7 +22,7 @@ import { noteDataFolder } from '../../io/site/localKiosks';
 import { signTicketCode } from '../../io/site/ticketCode';
 import { writeBackupFile } from './backupFile';
 import { type BackupContents, forgeBackup } from './testing/forge';
-import { createTestSite, saveKeyStates, UID, writeDataFolder } from './testing/sold';
+import { copyTestSite, saveKeyStates, UID, writeDataFolder } from './testing/sold';
 
 /** Kiosk 1 sells number 1 offline and makes a backup. Then it is retired, and kiosk 2 audits. Kiosk 3 is a spare. */
 
@@ -63,7 +63,7 @@ async function save(): Promise<void> {
 }
 
 beforeEach(async () => {
-  siteFile = await createTestSite(tempPath('site'), 3);
+  siteFile = await copyTestSite(tempPath('site'), 3);
   pins = [...listPinnedEnrolments(unwrap(await loadSite(siteFile)))];
   office = new TestBoxOffice(pins);
   office.setMembers(1, 2);

@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { toEnglish } from '../../../shared/i18n/messages';
-import { byDepth } from '../../../shared/testing/depth';
+import { byDepth, DEPTH, moreAtNight } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { unwrap } from '../../app/cli/command';
 import type { LedgerRecord } from '../../core/formats/ledger';
@@ -29,7 +29,7 @@ import { readOfflineWork } from './offlineWork';
 import { openHandIn } from './openHandIn';
 import { forgeBackup } from './testing/forge';
 import { GUEST_LIST, OfflineEvening } from './testing/offlineEvening';
-import { createTestSite, openStore, useCheapKeyDerivation } from './testing/sold';
+import { copyTestSite, openStore, useCheapKeyDerivation } from './testing/sold';
 
 const CODE = '7QK2M-0DX9T-ZB41H-RW6NE';
 
@@ -38,7 +38,7 @@ let pathCount = 0;
 const newPath = () => tempPath(String(++pathCount));
 beforeEach(async () => {
   useCheapKeyDerivation();
-  siteFile = await createTestSite(tempPath('site'), 1);
+  siteFile = await copyTestSite(tempPath('site'), 1);
 });
 
 async function writeFolder({ entries }: TestLog, records: readonly LedgerRecord[]): Promise<string> {
@@ -174,8 +174,10 @@ const SEEDS = Array.from({ length: byDepth({ quick: 1, all: 1, nightly: 10 }) },
 
 describe.each(SEEDS)('any offline evening gives the books of reconnecting (SEED=%i)', (seed) => {
   it.each(NAMES)('after %s, and after any other way that follows', async (first) => {
+    // By day, the seed decides which way follows, and each way follows one.
     for (const [index, second] of NAMES.entries())
-      await expectSameBooks(...generate(seed + 10 * NAMES.indexOf(first) + index), [first, second]);
+      if (DEPTH === 'nightly' || index === (seed + NAMES.indexOf(first)) % NAMES.length)
+        await expectSameBooks(...generate(seed + 10 * NAMES.indexOf(first) + index), [first, second]);
   });
 
   it.each(NAMES)('after a backup of half the evening is imported, and then %s', async (name) => {
@@ -222,7 +224,7 @@ async function expectOtherDrawerUnchanged(evening: OfflineEvening, site: TestLog
 
 describe.each(SEEDS)('no offline evening goes into another shift of its kiosk (SEED=%i)', (seed) => {
   it.each(Object.keys(WAYS))('after %s, and after another way that follows', async (name) => {
-    for (const index of [0, 1]) {
+    for (const index of moreAtNight([0], [1])) {
       const ownSeed = seed + 10 * NAMES.indexOf(name) + index;
       await expectOtherDrawerUnchanged(...generateWithOtherShift(ownSeed), [name, new Random(ownSeed).pick(Object.keys(WAYS))]);
     }

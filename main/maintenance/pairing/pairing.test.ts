@@ -10,8 +10,10 @@ import { z } from 'zod';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../../shared/constants';
 import { toKnownKey } from '../../../shared/domain/site/keys';
 import type { SiteFile } from '../../../shared/domain/site/site';
+import { moreAtNight } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import { EMPTY_SUMMARY } from '../../../shared/testing/handIn';
+import { slowDescribe } from '../../../shared/testing/slow';
 import { unwrap } from '../../app/cli/command';
 import { PAIRING_PROTOCOL, tlsOptions } from '../../io/mesh/tls';
 import { pinKeys, writeSite } from '../../io/site/create';
@@ -366,7 +368,7 @@ describe('what is typed', () => {
   });
 });
 
-describe('a machine that starts over', () => {
+slowDescribe('a machine that starts over', () => {
   const CHOICES = { kioskMode: true, startAtLogin: false, printsAtOnce: false, language: 'de' } as const;
   const SUMMARY = { ...EMPTY_SUMMARY, sales: 1, cents: 100 };
 
@@ -423,7 +425,7 @@ describe('a machine that starts over', () => {
   });
 });
 
-describe('without a screen', () => {
+slowDescribe('without a screen', () => {
   const CHOICES = { kioskMode: false, startAtLogin: false, printsAtOnce: false, language: null };
 
   async function prepare() {
@@ -473,11 +475,16 @@ describe('without a screen', () => {
     return count >= nth;
   }
 
-  it.each([
-    ['--join', undefined],
-    ['--join --start-over', { kiosk: null, sitePath: null, data: null }],
-    ['2 --join --start-over', { kiosk: 2, sitePath: null, data: null }],
-  ])('a checkout can repeat %s after a power cut at any write, and says so', async (_, startOver) => {
+  const startOverAs = (kiosk: number | null) => ({ kiosk, sitePath: null, data: null });
+  it.each(
+    moreAtNight<[string, ReturnType<typeof startOverAs> | undefined]>(
+      [
+        ['--join', undefined],
+        ['--join --start-over', startOverAs(null)],
+      ],
+      [['2 --join --start-over', startOverAs(2)]],
+    ),
+  )('a checkout can repeat %s after a power cut at any write, and says so', async (_, startOver) => {
     const { args, inviter, enrol } = await prepare();
     let kiosk = 1;
     enrol.mockImplementation(async (joiner) => welcome({ ...joiner, ports: [7402] }, ++kiosk));

@@ -16,6 +16,7 @@ import type { SiteFile } from '../../../../shared/domain/site/site';
 import { tempPath } from '../../../../shared/testing/folder';
 import { skipOnWindows } from '../../../../shared/testing/platform';
 import { skipBecause } from '../../../../shared/testing/skip';
+import { slowIt } from '../../../../shared/testing/slow';
 import { unwrap } from '../../../app/cli/command';
 import { cli } from '../../../app/cli/testing/run';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
@@ -131,7 +132,7 @@ describe('the doctor', () => {
     expect(await examine()).toMatchObject({ keys: check('bad', 'are missing') });
   });
 
-  it('finds a port used by another program, and asks the kiosk if it is running', async () => {
+  slowIt('finds a port used by another program, and asks the kiosk if it is running', async () => {
     const server = net.createServer();
     await once(server.listen(site.kiosks[0]!.port, '127.0.0.1'), 'listening');
     closers.push(() => server.close());
@@ -167,7 +168,7 @@ describe('the doctor', () => {
     expect(await examine()).toMatchObject({ kiosk: check('bad', 'it runs, but gives no status') });
   });
 
-  it('finds hosts in the site file that lead to the wrong machine', async (context) => {
+  slowIt('finds hosts in the site file that lead to the wrong machine', async (context) => {
     const setHosts = (...names: readonly string[]) => {
       site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, host: names[index]! })) };
     };
@@ -197,7 +198,7 @@ describe('the doctor', () => {
     expect(await checkOwnAddress()).toMatchObject({ state: 'warning', what: 'no name service knows nowhere.invalid', remedy });
   });
 
-  it('distinguishes a read-only disk from a wrong user', async (context) => {
+  slowIt('distinguishes a read-only disk from a wrong user', async (context) => {
     const mounts = await Namespace.open();
     if (typeof mounts === 'string') skipBecause(context, mounts);
     closers.push(() => mounts.close());

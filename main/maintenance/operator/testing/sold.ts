@@ -1,3 +1,5 @@
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { vi } from 'vitest';
 import type { Command } from '../../../../shared/commands';
 import { COMMANDS_VERSION } from '../../../../shared/constants';
@@ -113,6 +115,26 @@ export async function createTestSite(folder: string, kiosks = 2): Promise<string
   await cli('site', 'create', folder, '--site', 'one', '--kiosks', String(kiosks));
   await writeSite(file, await generateSiteKeys(folder, { ...unwrap(await loadSite(file)), uid: UID }));
   return file;
+}
+
+const siteCopies = new Map<number, readonly { readonly name: string; readonly mode: number; readonly bytes: Buffer | null }[]>();
+
+/** Like `createTestSite`, but much faster, because all sites of one size are copies of the first, with the same keys. */
+export async function copyTestSite(folder: string, kiosks = 2): Promise<string> {
+  const files = siteCopies.get(kiosks);
+  if (files === undefined) {
+    await createTestSite(folder, kiosks);
+    const read = (name: string) => {
+      const stats = statSync(path.join(folder, name));
+      return { name, mode: stats.mode & 0o777, bytes: stats.isFile() ? readFileSync(path.join(folder, name)) : null };
+    };
+    siteCopies.set(kiosks, ['', ...readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()].map(read));
+  }
+  for (const { name, mode, bytes } of files ?? []) {
+    if (bytes === null) mkdirSync(path.join(folder, name), { mode, recursive: true });
+    else writeFileSync(path.join(folder, name), bytes, { mode });
+  }
+  return siteFilePath(folder);
 }
 
 /** Like `createTestSite`, but also writes a data folder of kiosk 1 with some sales, and then these commands. */

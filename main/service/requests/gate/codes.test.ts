@@ -25,6 +25,7 @@ const uid = 'uid00000';
 const KEYS = new Map([1, 2, 3, 4, 99].map((kiosk) => [kiosk, generateKeys()]));
 const enrol = (kiosk: number) => signEnrolment(uid, { kiosk, ...derivePublicKeys(KEYS.get(kiosk)!), by: 1 }, KEYS.get(1)!.signing);
 const PINS = [enrolRoot(uid, 1, KEYS.get(1)!), enrol(2), enrol(3)];
+const JOINER = enrol(4);
 const toKey = (kiosk: number, state: KeyState): KeyRecord => ({ enrolment: PINS[kiosk - 1]!, state });
 
 function sign(ticket: TicketCode, kiosk: number): string {
@@ -98,7 +99,7 @@ function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (type
   const log = new ShopState(after);
   const shop = mode === 'behind' ? new ShopState(before) : log;
   const ledger = new Ledger(() => shop, []);
-  const keyring = new Keyring(uid, [...PINS, enrol(4)], { keys, log: null });
+  const keyring = new Keyring(uid, [...PINS, JOINER], { keys, log: null });
   keyring.add(shop.roster.keys);
   const feed = { view: { connection: mode === 'offline' ? 'no_majority' : 'selling' } };
   const deps = {
@@ -141,7 +142,7 @@ const NEWS: readonly Kind[] = ['an unknown secret', 'a sale beyond the log', 'a 
 
 const retire = (office: TestBoxOffice) => office.retire(1);
 const steal = (office: TestBoxOffice) => office.steal();
-const join = (office: TestBoxOffice) => office.execute({ op: 'enrol', ...fakeEnrolment(4, 'four', 1), enrolment: enrol(4) });
+const join = (office: TestBoxOffice) => office.execute({ op: 'enrol', ...fakeEnrolment(4, 'four', 1), enrolment: JOINER });
 const importSale = (office: TestBoxOffice) => office.execute({ op: 'import', kiosk: 2, sale: office.ledger.unreportedSales()[0] });
 
 interface Standing {
@@ -196,11 +197,15 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (stand
 
   it.each(MODES)('makes only the tickets that its standing allows, at a gate that is %s', async (mode) => {
     const [admitted, verified]: [Kind[], Kind[]] = [[], []];
+    let gate = openGate(site, mode);
     for (const [kind, code] of codes) {
-      const gate = openGate(site, mode);
       const [verdict, outcome] = [await gate.verify(code), await gate.scan(code)];
       if (verdict.ok) verified.push(kind);
-      if (outcome === 'admitted') admitted.push(kind);
+      if (outcome === 'admitted') {
+        admitted.push(kind);
+        // Several codes are for the same number, which must be unused for each.
+        gate = openGate(site, mode);
+      }
       if (!standing.includes('stolen')) expect(`${outcome} ${verdict.ok || verdict.message}`, kind).not.toContain('forged');
     }
     expect(admitted.sort()).toEqual([...valid, ...(isTrusted && mode === 'offline' ? NEWS : [])].sort());
@@ -209,9 +214,11 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (stand
 
   it.each(MODES)('gets the same verdict for a head if it has printed that code, and otherwise none, at a gate that is %s', async (mode) => {
     const printed: readonly Kind[] = signer === 1 ? [...PRINTED, 'a replaced code'] : [];
+    // The printed codes are of different tickets, so no scan changes the verdict of another.
+    const [codeGate, headGate] = [openGate(site, mode), openGate(site, mode)];
     for (const [kind, code] of codes) {
-      const verdict = printed.includes(kind) ? await openGate(site, mode).scan(code) : 'code_unreadable';
-      expect(await openGate(site, mode).scan(toHead(code)), kind).toBe(verdict);
+      const verdict = printed.includes(kind) ? await codeGate.scan(code) : 'code_unreadable';
+      expect(await headGate.scan(toHead(code)), kind).toBe(verdict);
     }
   });
 

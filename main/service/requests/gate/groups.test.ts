@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseLine } from '../../../../shared/api/commandLine';
 import type { AdmitCommand } from '../../../../shared/commands/gate/admit.format';
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
-import { moreAtNight } from '../../../../shared/testing/depth';
+import { byDepth } from '../../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { checkAtDoor } from '../../../core/engine';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
@@ -302,7 +302,7 @@ describe('two gates', () => {
 });
 
 it('counts every guest of a class once, however three gates share it and lose the network', async () => {
-  for (const seed of moreAtNight(range(1, 30), range(31, 1_000))) {
+  for (const seed of range(1, byDepth({ quick: 2, all: 12, nightly: 1_000 }))) {
     const random = new Random(seed);
     const site = new Site();
     const size = random.int(2, 40);
