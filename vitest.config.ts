@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { readUnitTests } from './scripts/test/marks.mjs';
 import './scripts/test/state.mjs';
 
 // Vitest would leave a token in the user's data folder.
@@ -18,24 +19,9 @@ const STORIES = 'renderer/stories.test.ts';
 /** Restores timers, spies, environment variables and globals after each test. */
 const RESTORE = 'shared/testing/restore.ts';
 
-/** Unit tests that `npm test` leaves to `npm test -- all`, because they need system tools, start programs, make keys, or run for long. */
-const SLOW_FILES = [
-  'e2e/**',
-  'main/core/tickets/extremeLogs.test.ts',
-  'main/io/client/{client,endpoint,listImport,watch}.test.ts',
-  'main/maintenance/handIn/{enter,plan}.test.ts',
-  'main/{io/history,maintenance/operator,maintenance/pairing,app/window/setup}/**',
-  'main/io/mesh/{floods,servers,strangers,trust}.test.ts',
-  'main/io/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
-  'main/service/{requests/gate/codes,signIn/pinGuard,signIn/pinReset}.test.ts',
-  'main/simulator/{gray.test.ts,scenarios/!(choosing|clients|membership|pending|splits|undo).test.ts}',
-  'main/io/site/{installation,site}.test.ts',
-  'main/io/storage/{anchor,collection,diskErrors,history,ledgerFile,owner,store}.test.ts',
-  'main/core/tickets/{site/roster,gate/scans,total}.test.ts',
-  'renderer/input/scan{ner,Queue}.test.ts',
-  'scripts/{checkout,dependencies,programs,dist/site,setup/*}.test.ts',
-  'shared/api/optionOrder.test.ts',
-];
+const UNIT_TESTS = readUnitTests();
+/** Unit tests that `npm test` leaves to `npm test -- all`. scripts/test/marks.test.ts checks that each folder keeps a quick one. */
+const SLOW_FILES = UNIT_TESTS.filter(({ isSlow }) => isSlow).map(({ file }) => file);
 /** All its tests are nightly ones, and a file without a test fails. */
 const NIGHTLY_FILE = 'main/reports/exports/workbook/libreOffice.test.ts';
 const LEFT_OUT = process.env.QK_DEPTH === 'nightly' ? [] : [NIGHTLY_FILE, ...(process.env.QK_DEPTH === 'quick' ? SLOW_FILES : [])];
@@ -47,10 +33,11 @@ const TIMEOUT_FACTOR = process.env.QK_DEPTH === 'nightly' ? 10 : 1;
  * coverage from the first import on. All other unit tests share their workers, so that each module is loaded and compiled only once.
  */
 const ISOLATED = [
-  'main/lib/*.test.ts',
-  '{main/{io/driver,io/storage,app/kiosk,app/window},preload,scripts}/**/*.test.ts',
+  ...UNIT_TESTS.filter(({ mocksModules }) => mocksModules).map(({ file }) => file),
+  'main/lib/progress.test.ts',
+  'main/io/storage/owner.test.ts',
+  'scripts/{checkout,dependencies,programs,scripts,dist/site,setup/*}.test.ts',
   STORIES,
-  'main/maintenance/operator/powerCuts.test.ts',
   'main/io/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
 ];

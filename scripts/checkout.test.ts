@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

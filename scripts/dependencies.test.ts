@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';

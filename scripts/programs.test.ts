@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';

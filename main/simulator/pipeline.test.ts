@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { NO_FAULTS } from './faults';
 import { leaderFirst, openSite, SEEDS } from './scenarios/harness';

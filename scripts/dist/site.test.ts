@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

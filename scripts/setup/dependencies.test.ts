@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import http from 'node:http';
 import { expect, it, vi } from 'vitest';

@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import net from 'node:net';

@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

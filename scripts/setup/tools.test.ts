@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';

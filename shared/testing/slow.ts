@@ -1,3 +1,5 @@
+/** To leave a whole file out of `npm test`, begin it with the line `// @slow: ` and a reason. See scripts/test/marks.mjs. */
+
 import { describe, it, type TestFunction } from 'vitest';
 import { DEPTH } from './depth';
 

@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { once } from 'node:events';
 import { chmod, mkdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import net from 'node:net';

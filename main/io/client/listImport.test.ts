@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

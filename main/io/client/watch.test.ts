@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { PassThrough } from 'node:stream';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Response } from '../../../shared/api/responses';

@@ -1,3 +1,5 @@
+// @slow: it makes keys.
+
 import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';

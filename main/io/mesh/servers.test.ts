@@ -1,3 +1,5 @@
+// @slow: it makes keys.
+
 import { createHash } from 'node:crypto';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';

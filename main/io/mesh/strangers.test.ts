@@ -1,3 +1,5 @@
+// @slow: it makes keys.
+
 import { once } from 'node:events';
 import https from 'node:https';
 import net from 'node:net';

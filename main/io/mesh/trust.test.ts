@@ -1,3 +1,5 @@
+// @slow: it makes keys.
+
 import { webcrypto } from 'node:crypto';
 import { once, setMaxListeners } from 'node:events';
 import https from 'node:https';

@@ -1,3 +1,5 @@
+// @slow: it needs system tools.
+
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { skipAllBecause } from '../../../shared/testing/skip';
 import { Budget } from '../../lib/budget';

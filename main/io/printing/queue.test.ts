@@ -1,3 +1,5 @@
+// @slow: it needs system tools.
+
 import { EventEmitter, once } from 'node:events';
 import { cp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import type { BigIntStats } from 'node:fs';
 import { cp, rename, rm } from 'node:fs/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';

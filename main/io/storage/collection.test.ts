@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { z } from 'zod';

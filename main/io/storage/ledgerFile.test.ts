@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// @slow: it starts programs.
+
 import { mkdir, readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';

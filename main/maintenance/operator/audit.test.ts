@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { type KeyObject, randomUUID, sign } from 'node:crypto';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';

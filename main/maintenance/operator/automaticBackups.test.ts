@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { AppError, appError, localized } from '../../../shared/i18n/messages';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';

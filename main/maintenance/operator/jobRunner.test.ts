@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { expect, it, vi } from 'vitest';
 import { MINUTE_MS } from '../../../shared/constants';
 import { createJobRunner, IDLE_MS } from './jobRunner';

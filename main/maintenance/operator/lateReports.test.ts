@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 /** Tests reports of offline sales that arrive after their reserve was written off, perhaps with too low a number. */
 
 import { expect, it } from 'vitest';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { mkdir, readdir, rename, truncate, utimes, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { mkdir } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { beforeEach, expect, it } from 'vitest';

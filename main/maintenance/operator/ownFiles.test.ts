@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { execFileSync } from 'node:child_process';
 import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';

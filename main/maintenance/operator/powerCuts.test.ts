@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';

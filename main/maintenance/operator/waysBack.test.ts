@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { randomInt } from 'node:crypto';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, it } from 'vitest';
 import { awaitSilentAccuser, LEADS, loseLinkToAccuser, loseVoteWithoutFork } from './accusation';
 import { SEEDS } from './harness';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { PERMISSIONS } from '../../../shared/constants';

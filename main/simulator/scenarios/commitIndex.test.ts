@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { expect, it } from 'vitest';
 import { TICK_MS } from '../../paxos/timing';
 import type { Site } from '../site';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, startOver, waitUntil } from './harness';
 

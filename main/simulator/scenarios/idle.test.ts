@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { checkIdle } from '../idle';
 import { createEvent } from '../reserveRun';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { SAMPLES } from '../../../e2e/fuzz/messages';
 import { COMMANDS_VERSION } from '../../../shared/constants';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { tempPath } from '../../../shared/testing/folder';
 import { readHandIn } from '../../maintenance/handIn';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
 import { awaitResult, restartOffline, SEEDS } from './harness';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { PIN } from '../../core/tickets/fixtures';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell } from './harness';

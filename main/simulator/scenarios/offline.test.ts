@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { DEPTH, sample } from '../../../shared/testing/depth';
 import { CUT_OFF_MS } from '../../core/engine';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { it } from 'vitest';
 import { ALL_SEEDS } from './harness';
 import { handOverTwice, handOverWhileCutOff } from './pickUp';

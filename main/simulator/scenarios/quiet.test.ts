@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { moreAtNight } from '../../../shared/testing/depth';
 import type { Site } from '../site';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { DEPTH } from '../../../shared/testing/depth';
 import { messageSchema } from '../../core/formats/messages';

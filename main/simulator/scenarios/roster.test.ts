@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { commandsIn } from '../../core/formats/values';
 import { checkIdle } from '../idle';

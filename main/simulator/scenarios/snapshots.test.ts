@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { DEPTH } from '../../../shared/testing/depth';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';

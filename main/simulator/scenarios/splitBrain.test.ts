@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import type { Standing } from '../../core/engine/trust/rights';

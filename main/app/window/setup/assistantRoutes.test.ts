@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';

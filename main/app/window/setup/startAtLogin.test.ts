@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { beforeEach, describe, expect, it } from 'vitest';
 import { isAwaitingDecision, type PrinterState } from '../../../../shared/api/printing';
 import { advanceBy, advanceUntil, installFakeClock, PrintStation, ROWS, readPaper } from '../testing/station';

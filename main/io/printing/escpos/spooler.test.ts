@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Socket } from 'node:net';

@@ -1,3 +1,5 @@
+// @slow: it needs system tools.
+
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @slow: it makes keys.
+
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Response } from '../../../../shared/api/responses';
