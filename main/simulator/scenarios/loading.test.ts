@@ -68,7 +68,7 @@ describe.each(SEEDS)('a gate that has missed a part of the log, seed %i', (seed)
   });
 
   it('records an exit, but does not let that guest in again by its own ledger', () => {
-    const { site, engine, scan, comeBack } = admitWithoutGate(seed, { missedSlots: 300, kbitPerSecond: 128 });
+    const { site, engine, scan, comeBack } = admitWithoutGate(seed, { missedSlots: 600, kbitPerSecond: 128 });
     comeBack();
     site.run(400);
     expect(awaitResult(site, scan(GATE, 1, 'out'), 1_500)).toMatchObject({ ok: true, offline: true });
