@@ -20,7 +20,7 @@ const STORIES = 'renderer/stories.test.ts';
 const RESTORE = 'shared/testing/restore.ts';
 
 const UNIT_TESTS = readUnitTests();
-/** Unit tests that `npm test` leaves to `npm test -- all`. scripts/test/marks.test.ts checks that each folder keeps a quick one. */
+/** Unit tests that `npm test` leaves to `npm test -- all`. scripts/marks.test.ts checks that each folder keeps a quick one. */
 const SLOW_FILES = UNIT_TESTS.filter(({ isSlow }) => isSlow).map(({ file }) => file);
 /** All its tests are nightly ones, and a file without a test fails. */
 const NIGHTLY_FILE = 'main/reports/exports/workbook/libreOffice.test.ts';

@@ -1,11 +1,11 @@
 /** Vitest fails a file in which no test runs. So each file that is not marked as slow has a test in `npm test`. */
 
-import { globSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { withSlashes } from '../../shared/testing/platform';
-import { ROOT } from '../setup/paths.mjs';
-import { readUnitTests } from './marks.mjs';
+import { withSlashes } from '../shared/testing/platform';
+import { ROOT } from './setup/paths.mjs';
+import { readUnitTests } from './test/marks.mjs';
 
 const { dirname, join } = path.posix;
 const tests = readUnitTests();
@@ -18,12 +18,13 @@ it('every folder of the product that has unit tests has one in npm test', () => 
   expect([...folders].filter((folder) => !quickFolders.has(folder))).toEqual([]);
 });
 
-it('every part of the main process has a test in npm test, in its folder or in one that imports from it', () => {
+it('every part of the main process has a test in npm test, or is imported by one or by its subject', () => {
   const parts = new Set(globSync('main/*/*/*.ts', { cwd: ROOT }).map((file) => dirname(withSlashes(file))));
-  const tested = quickTests.flatMap(({ file, text }) => [
-    file,
-    ...[...text.matchAll(/^import (?!type )[^;]*'(\.[^']*)';/gm)].map(([, name]) => `${join(dirname(file), name!)}/`),
-  ]);
+  const tested = quickTests.flatMap(({ file, text }) => {
+    const subject = path.join(ROOT, file.replace('.test.', '.'));
+    const imports = `${text}${existsSync(subject) ? readFileSync(subject, 'utf8') : ''}`.matchAll(/^import (?!type )[^;]*'(\.[^']*)';/gm);
+    return [file, ...[...imports].map(([, name]) => `${join(dirname(file), name!)}/`)];
+  });
   expect(parts.size).toBeGreaterThan(20);
   expect([...parts].filter((part) => !part.endsWith('/testing') && !tested.some((name) => name.startsWith(`${part}/`)))).toEqual([]);
 });
