@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -474,7 +476,7 @@ describe('generated files', () => {
     };
   }
 
-  const numRuns = byDepth({ quick: 100, all: 100, nightly: 5_000 });
+  const numRuns = byDepth({ quick: 40, all: 40, nightly: 5_000 });
 
   it('admit exactly the good codes, once a manager has answered what the client prints', async () => {
     const file = tempPath('generated');
