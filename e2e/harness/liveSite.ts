@@ -1,24 +1,29 @@
 import { mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { PassThrough } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, type TestContext } from 'vitest';
 import { unwrap } from '../../main/app/cli/command';
-import { writeKioskFiles } from '../../main/io/site/create';
+import { Client } from '../../main/io/client/client';
+import { isKioskRunning } from '../../main/io/client/connection';
+import { BASE_PORT, createSite, LOCAL_HOST, writeKioskFiles } from '../../main/io/site/create';
 import { installedSiteFile } from '../../main/io/site/folders';
 import { siteFilePath } from '../../main/io/site/load';
 import { MARKER_FILE } from '../../main/io/storage/format';
 import { inspectBackup, restoreAsNewSite } from '../../main/maintenance/operator/newSite';
 import { joinSite } from '../../main/maintenance/pairing/joiner';
 import { startCheckoutKioskOver } from '../../main/maintenance/pairing/startOver';
-import { findFreePorts } from '../../scripts/ports.mjs';
+import { assignFreePorts, findFreePorts } from '../../scripts/ports.mjs';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import type { InviteRequest, OpenInvitation } from '../../shared/commands/site/invite';
+import { type EventSpec, eventSchema } from '../../shared/domain/site/site';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
 import { Hosts } from './hosts';
-import { type LaunchOptions, Site, type SiteOptions } from './site';
+import { ATTEMPTS_MAX, type LaunchOptions, type ProgramResult, repeatWhileUnknown, Site, type SiteOptions, withResponses } from './site';
 
 export const THREE_KIOSKS = [1, 2, 3] as const;
 /** A short timeout keeps sales flowing while a kiosk is killed. A request that times out is recorded as unknown. */
@@ -48,6 +53,17 @@ export function removeAfterTest(site: Site): void {
   });
 }
 
+/** Reads `id=capacity:price`, as `site create` does. */
+function toEvent(text: string): EventSpec {
+  const [id, capacity, price = 0] = text.split(/[=:]/);
+  return eventSchema.parse({
+    id,
+    name: id,
+    capacity: Number(capacity),
+    categories: [{ id: 'adult', name: 'Adult', price: Number(price) }],
+  });
+}
+
 /** The site of a live test. It records the sales that its kiosks acknowledge, and is removed when the test ends. */
 export class LiveSite extends Site {
   readonly sold = new Map<string, readonly number[]>();
@@ -73,8 +89,14 @@ export class LiveSite extends Site {
     return (await LiveSite.create(options)).startSelling();
   }
 
-  override createFiles(options?: SiteOptions): Promise<this> {
-    return super.createFiles({ events: ['match=100000:1200'], ...options });
+  /** Creates the files in this process, which saves the start of a program. */
+  override async createFiles(options: SiteOptions = {}): Promise<this> {
+    if (options.args !== undefined) return super.createFiles(options);
+    const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100000:1200'] } = options;
+    const place = { folder: this.siteFolder, host: LOCAL_HOST, basePort: BASE_PORT };
+    unwrap(await createSite({ ...place, site: name, kiosks, members, events: events.map(toEvent), templateSite: null }));
+    await assignFreePorts(this.siteFile);
+    return this;
   }
 
   async startSelling(options?: LaunchOptions): Promise<this> {
@@ -89,25 +111,57 @@ export class LiveSite extends Site {
     return this.connections.ask(kiosk, request);
   }
 
-  /** Runs a command line with the client program. Returns the last response, with the client's exit status added as `exit`. */
+  /** Types a line into the client. Returns the last response, with the client's exit status added as `exit`. */
   async runJsonCommand(kiosk: number, line: string): Promise<Record<string, unknown>> {
-    const { responses, status } = await this.runClient(kiosk, line.split(' '));
+    const { responses, status } = await this.type(kiosk, line, true);
     return { ...responses.at(-1), exit: status };
   }
 
-  /** Runs a command line with the client program, and returns the text for people, with its broken lines joined again. */
+  /** Types a line into the client, and returns the text for people, with its broken lines joined again. */
   async runTextCommand(kiosk: number, line: string): Promise<string> {
-    const { stdout, stderr } = await this.runClient(kiosk, line.split(' '), { json: false });
+    const { stdout, stderr } = await this.type(kiosk, line, false);
     return (stdout + stderr).replaceAll('\n  ', ' ');
+  }
+
+  /** Like `runClient`, but the client runs in this process. Starting one would cost a hundred times as much as the command. */
+  private type(kiosk: number, line: string, json: boolean): Promise<ProgramResult> {
+    const formatStartCommand = (id: number) => `npm run kiosk -- ${this.kioskArgs(id).join(' ')}`;
+    return repeatWhileUnknown(line.split(' '), async (words) => {
+      const output = new PassThrough({ encoding: 'utf8' });
+      const chunks = output.toArray();
+      let stderr = '';
+      const client = new Client({
+        json,
+        dataFolder: { ok: true, value: this.dataForClients(kiosk) },
+        startCommand: formatStartCommand(kiosk),
+        formatPeerStartCommand: formatStartCommand,
+        isPeerRunning: (peer) => isKioskRunning(this.dataForClients(peer)),
+        output,
+        printProgress: (text) => {
+          stderr += `${text}\n`;
+        },
+      });
+      await client.run(1, words).finally(() => client.close());
+      output.end();
+      return withResponses({ status: client.exitStatus, stdout: (await chunks).join(''), stderr });
+    });
   }
 
   /** Asks the kiosk `at` to give `kiosk` a vote, to take it away, or to make it the leader. */
   changeMembership(at: number, change: 'add' | 'remove' | 'leader', kiosk: number): Promise<Response> {
-    return this.ask(at, { op: 'change', change, kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+    return this.askDespiteElections(at, { op: 'change', change, kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
   }
 
   retire(at: number, kiosk: number): Promise<Response> {
-    return this.ask(at, { op: 'retire', kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+    return this.askDespiteElections(at, { op: 'retire', kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+  }
+
+  /** Like `ask`, but repeats a request that was refused for lack of a majority. A busy machine can cause an election at any time. */
+  async askDespiteElections(kiosk: number, request: Request): Promise<Response> {
+    for (let attempts = 1; ; attempts += 1) {
+      const response = await this.ask(kiosk, request);
+      if (response.ok || response.reason !== 'no_majority' || attempts === ATTEMPTS_MAX) return response;
+    }
   }
 
   /**
@@ -228,13 +282,17 @@ export class LiveSite extends Site {
     }
   }
 
-  /** Keeps selling at each of these kiosks while `work` runs, and returns its result. Sales at a kiosk end early if it fails or exits. */
-  async whileSelling<T>(kiosks: readonly number[], work: () => Promise<T>): Promise<T> {
+  /**
+   * Keeps selling at each of these kiosks while `work` runs, and returns its result. Sales at a kiosk end early if it fails or exits.
+   * @param pauseMs the pause after each sale. Without one, the sales take all the processor time that they can get.
+   */
+  async whileSelling<T>(kiosks: readonly number[], work: () => Promise<T>, pauseMs = 0): Promise<T> {
     let isOver = false;
     const sellers = kiosks.map(async (kiosk) => {
       while (!isOver) {
         const response = await this.buy(kiosk, this.newId(), { timeoutMs: SHORT_TIMEOUT_MS });
         if (!response.ok && (response.reason === 'faulty' || response.reason === 'unreachable')) return;
+        if (pauseMs > 0) await sleep(pauseMs);
       }
     });
     try {

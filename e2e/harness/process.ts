@@ -12,6 +12,7 @@ function findCheckout(folder: string): string {
 export const ROOT = findCheckout(import.meta.dirname);
 export const BUILD_FOLDER = path.join(ROOT, 'out/main');
 const CODE_CACHE = path.join(ROOT, 'e2e/harness/codeCache.cjs');
+const NORMAL_PRIORITY = path.join(ROOT, 'e2e/harness/normalPriority.cjs');
 
 /** The line that a kiosk prints when it accepts clients. */
 export const READY_PATTERN = /^ready \{/;
@@ -26,11 +27,16 @@ export function programCommand(name: string, programs = BUILD_FOLDER): Command {
   return [process.execPath, path.join(programs, 'cli.js'), name];
 }
 
-/** Returns the environment for a `programCommand`, with `overrides` added. It makes the program start faster, and changes nothing else. */
+/**
+ * Returns the environment for a `programCommand`, with `overrides` added. It makes the program start faster. In a test run other than the
+ * nightly one, it also keeps backups at the normal priority.
+ */
 export function programEnvironment(overrides: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
   // The programs trust no certificate authority, but Node would parse these certificates at each start, which can take 70 ms.
   const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env;
-  if (env.QK_CODE_CACHE !== undefined) env.NODE_OPTIONS = `${env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(CODE_CACHE)}`;
+  if (env.QK_CODE_CACHE !== undefined)
+    for (const file of env.QK_DEPTH === 'nightly' ? [CODE_CACHE] : [CODE_CACHE, NORMAL_PRIORITY])
+      env.NODE_OPTIONS = `${env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(file)}`;
   return { ...env, ...overrides };
 }
 

@@ -16,7 +16,7 @@ import type { SiteFile } from '../../shared/domain/site/site';
 import type { Placement } from './hosts';
 import { BUILD_FOLDER, type Command, type ProgramRun, programCommand, programEnvironment, TestProcess } from './process';
 
-const ATTEMPTS_MAX = 20;
+export const ATTEMPTS_MAX = 20;
 /** The client's exit status if the outcome of a command is unknown. */
 const UNKNOWN_STATUS = 4;
 const CONVERGE_TIMEOUT_MS = 60_000;
@@ -169,22 +169,16 @@ export class Site {
   /** Runs one of the product's programs to its end, whatever its exit status is. */
   async runProgram(name: string, args: readonly string[], input = ''): Promise<ProgramResult> {
     const run = await new TestProcess([...programCommand(name, this.programs), ...args], { input, env: programEnvironment() }).finish();
-    return { ...run, responses: run.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : [])) };
+    return withResponses(run);
   }
 
   /**
    * Runs the command-line client with one command, which it repeats as `ask` does. If `command` is empty, the client reads its commands
    * from `input`.
    */
-  async runClient(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
-    const args = [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command];
-    const mayRepeat = command.length > 0 && !command.join(' ').includes('--timeout');
-    for (let attempts = 1; ; attempts += 1) {
-      const result = await this.runProgram('client', args, input);
-      const id = /--id\s+([\w.:-]*\w)/.exec(result.stdout)?.[1];
-      if (result.status !== UNKNOWN_STATUS || !mayRepeat || id === undefined || attempts === ATTEMPTS_MAX) return result;
-      if (!args.includes('--id')) args.push('--id', id);
-    }
+  runClient(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
+    const args = [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : [])];
+    return repeatWhileUnknown(command, (words) => this.runProgram('client', [...args, ...words], input));
   }
 
   /** Connects to a kiosk's local socket. Rejects with the system's error if the kiosk is not running. */
@@ -258,6 +252,25 @@ export class Site {
 
   private processesOf(kiosk: number): readonly TestProcess[] {
     return this.launches.flatMap((entry) => (entry.kiosk === kiosk ? [entry.process] : []));
+  }
+}
+
+export function withResponses(run: ProgramRun): ProgramResult {
+  return { ...run, responses: run.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : [])) };
+}
+
+/** Lets a client run a command, and repeats it with its id while its outcome is unknown, unless the command has a timeout. */
+export async function repeatWhileUnknown(
+  command: readonly string[],
+  run: (words: readonly string[]) => Promise<ProgramResult>,
+): Promise<ProgramResult> {
+  const words = [...command];
+  const mayRepeat = command.length > 0 && !command.join(' ').includes('--timeout');
+  for (let attempts = 1; ; attempts += 1) {
+    const result = await run(words);
+    const id = /--id\s+([\w.:-]*\w)/.exec(result.stdout)?.[1];
+    if (result.status !== UNKNOWN_STATUS || !mayRepeat || id === undefined || attempts === ATTEMPTS_MAX) return result;
+    if (!words.includes('--id')) words.push('--id', id);
   }
 }
 
