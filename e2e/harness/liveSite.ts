@@ -19,6 +19,7 @@ import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import type { InviteRequest, OpenInvitation } from '../../shared/commands/site/invite';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import { type EventSpec, eventSchema } from '../../shared/domain/site/site';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
@@ -30,6 +31,7 @@ export const THREE_KIOSKS = [1, 2, 3] as const;
 const SHORT_TIMEOUT_MS = 500;
 /** The time limit for a membership change. It is long enough for a new kiosk to catch up on a busy machine. */
 const CHANGE_TIMEOUT_MS = 60_000;
+const OVERLOAD_PATTERN = /^kiosk \d+ has an overloaded processor; [^;]*$/;
 
 export type Role = 'leader' | 'follower';
 
@@ -301,6 +303,12 @@ export class LiveSite extends Site {
       isOver = true;
       await Promise.all(sellers);
     }
+  }
+
+  /** Leaves out the warnings that a kiosk's processor is overloaded. They are true for as long as other tests keep this machine busy. */
+  override async status(kiosk: number): Promise<StatusResponse> {
+    const status = await super.status(kiosk);
+    return status.ok ? { ...status, warnings: status.warnings.filter((warning) => !OVERLOAD_PATTERN.test(warning)) } : status;
   }
 
   async expectStatus(kiosk: number, fields: object): Promise<void> {

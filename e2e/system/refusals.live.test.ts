@@ -3,6 +3,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { keysFolder } from '../../main/io/site/keyFiles';
 import { Random } from '../../main/simulator/random';
 import { parseLine } from '../../shared/api/commandLine';
 import type { MutatingRequest } from '../../shared/api/requests';
@@ -103,20 +104,25 @@ it(`a refused request has changed nothing (seed ${SEED})`, async () => {
   const { sale } = await once<'buy'>('buy 3 gala');
   const templates = listTemplates(sale, hold, (await once<'buy'>('buy 1 gala')).requestId, site.dataFolder(5));
 
+  const done: string[] = [];
+  let lastSlot = 0;
   /** What the log has done, and what kiosk 1 keeps beside it: its keys, and the files of its settings and fences. */
   async function readWorld() {
-    const shown = (await site.ask(1, { op: 'show', from: 1, last: 10_000, confirm: false })) as Success<'show'>;
-    const { applied: _, hash: __, leader: ___, ...state } = shown.state;
-    const commands = shown.log.flatMap((entry) => entry.commands);
-    const done = commands.filter(({ result }) => result.ok && !result.duplicate).map(({ requestId }) => requestId);
-    const files: Record<string, string> = {};
-    for (const folder of [site.siteFolder, site.dataFolder(1)])
+    const shown = (await site.ask(1, { op: 'show', from: Math.max(1, lastSlot), last: 10_000, confirm: false })) as Success<'show'>;
+    const { applied, hash: _, leader: __, ...state } = shown.state;
+    expect(shown.log.at(-1)?.slot).toBe(applied);
+    const commands = shown.log.flatMap((entry) => (entry.slot > lastSlot ? entry.commands : []));
+    done.push(...commands.filter(({ result }) => result.ok && !result.duplicate).map(({ requestId }) => requestId));
+    lastSlot = applied;
+    const files: Record<string, string> = { [site.siteFile]: await readFile(site.siteFile, 'latin1') };
+    // The other kiosks write their keys whenever these arrive. Kiosk 1 writes its own before it responds.
+    for (const folder of [keysFolder(site.siteFolder, 1), site.dataFolder(1)])
       for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
         const file = path.join(entry.parentPath, entry.name);
         if (entry.isFile() && !/\.(db|log|tmp|new)\b|[\\/](history|backups|snapshots?)[\\/]/.test(file))
           files[file] = await readFile(file, 'latin1');
       }
-    return { state, done, files, lists: await site.ask(1, { op: 'lists' }) };
+    return { state, done: [...done], files, lists: await site.ask(1, { op: 'lists' }) };
   }
 
   const refusedKinds = new Set<string>();
