@@ -7,6 +7,7 @@ let site: LiveSite;
 beforeEach(async () => {
   site = await LiveSite.create({ events: ['match=100:1200', 'gala=5:3000'], kiosks: 1 });
   await site.start(1);
+  await site.expectStatus(1, { notSelling: null });
 });
 
 const run = (line: string) => site.runJsonCommand(1, line);

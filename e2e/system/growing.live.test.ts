@@ -9,7 +9,39 @@ import { groupBy } from '../../shared/domain/groupBy';
 import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite } from '../harness/liveSite';
 
-it('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
+const PAUSE_MS = 10;
+
+it('a site takes a kiosk with progress while it sells, and retires its founder; a dead new kiosk stops nobody', async () => {
+  const site = await LiveSite.open({ kiosks: 2, members: 1 });
+  const timedOutRun = await site.runClient(1, ['add_kiosk', '2', '--timeout', '500']);
+  expect(timedOutRun.status).toBe(4);
+  expect(timedOutRun.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
+  await site.sell(1, 1);
+  await site.start(2);
+  expect(site.stderr(2)).not.toContain('sold on this machine before');
+  const addRun = await site.whileSelling([1, 2], () => site.runClient(1, ['add_kiosk', '2']), PAUSE_MS);
+  expect(addRun.status).toBe(0);
+  expect(addRun.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 2, members: [1, 2] });
+  const step = expect.stringMatching(/^(contacting|catching_up|voting)$/);
+  for (const { responses } of [timedOutRun, addRun]) {
+    const progress = responses.slice(0, -1);
+    for (const line of progress)
+      expect(line).toMatchObject({ ok: true, line: 1, op: 'add_kiosk', progress: step, percent: expect.any(Number) });
+    // Each step is reported once, or again if the new kiosk was unreachable for a moment.
+    const texts = progress.map((response) => JSON.stringify(response));
+    expect(texts.filter((text, index) => text === texts[index - 1])).toEqual([]);
+  }
+
+  const remove = () => expect.poll(() => site.runJsonCommand(2, 'change remove 1')).toMatchObject({ ok: true, op: 'change', members: [2] });
+  await site.whileSelling([1, 2], remove, PAUSE_MS);
+  await site.expectStatus(1, { role: 'learner' });
+  await site.checkLogs([2, 1]);
+  expect(await site.runJsonCommand(2, 'retire 1')).toMatchObject({ ok: true, op: 'retire', members: [2] });
+  await site.expectStatus(1, { role: 'removed' });
+  expect(await site.runJsonCommand(2, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+});
+
+nightlyIt('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
   await site.startAll([1, 2, 3, 4, 5]);
   await site.sellWithRetry(1, 'first');

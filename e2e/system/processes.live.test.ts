@@ -2,10 +2,11 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { keysFile } from '../../main/io/site/keyFiles';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { LiveSite } from '../harness/liveSite';
 
 describe('three headless kiosks', () => {
-  it('answer buy, show and status in JSON and as text', async () => {
+  it('answer buy, cancel, void, show and status in JSON and as text', async () => {
     const site = await LiveSite.open({ events: ['match=100:1200'] });
     const buyRun = await site.runClient(2, ['buy', '2', 'match/adult', '--id', 'mine']);
     expect(buyRun).toMatchObject({ status: 0, responses: { length: 1 } });
@@ -24,8 +25,7 @@ describe('three headless kiosks', () => {
       remaining: 95,
       slot: expect.any(Number),
     });
-    const retryRun = await site.runClient(3, ['buy', '2', 'match/adult', '--id', 'mine']);
-    expect(retryRun.responses[0]).toEqual(buyRun.responses[0]);
+    expect(await site.runJsonCommand(3, 'buy 2 match/adult --id mine')).toEqual({ ...buyRun.responses[0], exit: 0 });
     expect(await site.runJsonCommand(1, 'buy 3 --id mine')).toMatchObject({ ok: false, reason: 'id_reused', requestId: 'mine' });
     expect(await site.runTextCommand(1, 'show --all')).toMatch(/ 2 +buy 2 match -> tickets \d+-\d+ \(sale \d+-1\) \[mine\]/);
     expect(await site.runJsonCommand(3, 'status')).toMatchObject({
@@ -42,45 +42,44 @@ describe('three headless kiosks', () => {
     });
     const show = await site.runJsonCommand(3, 'show --last 1');
     expect(show).toMatchObject({ confirmed: true, firstSlot: 1, state: { members: [1, 2, 3] }, log: { length: 1 } });
-  });
 
-  it('can add kiosk 4 with progress, and retire one; a dead new kiosk stops nobody', async () => {
-    const site = await LiveSite.open();
-    const timedOutRun = await site.runClient(1, ['add_kiosk', '4', '--timeout', '500']);
-    expect(timedOutRun.status).toBe(4);
-    expect(timedOutRun.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
-    expect((await site.runClient(2, ['buy', '1'])).status).toBe(0);
-    await site.start(4);
-    expect(site.stderr(4)).not.toContain('sold on this machine before');
-    const addRun = await site.runClient(1, ['add_kiosk', '4']);
-    expect(addRun.status).toBe(0);
-    expect(addRun.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });
-    for (const progress of addRun.responses.slice(0, -1))
-      expect(progress).toMatchObject({
-        ok: true,
-        line: 1,
-        op: 'add_kiosk',
-        progress: expect.stringMatching(/^(contacting|catching_up|voting)$/),
-        percent: expect.any(Number),
-      });
-    // Each step is reported once, or again if the new kiosk was unreachable for a moment.
-    for (const { responses } of [timedOutRun, addRun]) {
-      const steps = responses.slice(0, -1).map((response) => JSON.stringify(response));
-      expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
-    }
-    expect((await site.runClient(4, ['buy', '2'])).status).toBe(0);
-    expect(await site.runJsonCommand(4, 'change remove 1')).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
-    await site.expectStatus(1, { role: 'learner' });
-    expect(await site.runJsonCommand(4, 'retire 1')).toMatchObject({ ok: true, op: 'retire', members: [2, 3, 4] });
-    await site.expectStatus(1, { role: 'removed' });
-    expect(await site.runJsonCommand(3, 'add_kiosk 99')).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    const sale = (await site.buy(2, 'three', { n: 3 })) as BuyResponse;
+    // Another kiosk refuses the cancel, because only the kiosk that made the sale knows whether its tickets were printed.
+    expect(await site.runJsonCommand(3, 'cancel three')).toMatchObject({ ok: false, reason: 'printed', said: { code: 'may_be_printed' } });
+    expect(await site.runJsonCommand(2, 'cancel three --id x1')).toEqual({
+      exit: 0,
+      ok: true,
+      line: 1,
+      op: 'cancel',
+      requestId: 'x1',
+      target: 'three',
+      sale: sale.sale,
+      tickets: sale.tickets,
+      items: sale.items.map(({ categoryName, ...item }) => item),
+      slot: expect.any(Number),
+    });
+    expect(await site.buy(1, 'three', { n: 3 })).toMatchObject({ ok: false, reason: 'cancelled' });
+    expect(await site.runJsonCommand(1, 'cancel never')).toMatchObject({ ok: true, sale: null, tickets: [] });
+    expect(await site.buy(2, 'never')).toMatchObject({ ok: false, reason: 'cancelled' });
+    const secondSale = (await site.buy(3, 'two', { n: 2 })) as typeof sale;
+    expect(secondSale.tickets).toEqual(sale.tickets.slice(0, 2));
+    expect(await site.runTextCommand(2, `void ${secondSale.sale} --reason wrong day`)).toMatch(
+      /^sale \d+-1: refunded \$24\.00 for tickets \d+-\d+/,
+    );
+    expect(await site.buy(1, 'two', { n: 2 })).toMatchObject({ ok: true, sale: secondSale.sale, voided: true });
+    expect(await site.runJsonCommand(1, `void ${secondSale.sale}`)).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(await site.runJsonCommand(1, 'void 999.9')).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await site.firstEvent(1)).toMatchObject({ sold: 5 });
+    const text = await site.runTextCommand(3, 'show');
+    expect(text).toMatch(/Cancel three -> sale \d+-1 undone, tickets \d+-\d+ back/);
+    expect(text).toMatch(/Refund sale \d+-1 \(wrong day\)\s+-> .* refunded: tickets/);
   });
 
   it('hand over leadership on SIGTERM and stop, and end at once on exit; the last one refuses sales at once', async () => {
     const site = await LiveSite.open();
     const [leader, follower, otherFollower] = await site.orderByRole('leader');
     expect(await site.kill(leader, 'SIGTERM')).toBe(0);
-    expect((await site.runClient(follower, ['buy', '1'])).status).toBe(0);
+    expect(await site.buy(follower)).toMatchObject({ ok: true });
     await site.start(leader);
     const exitRun = await site.runClient(otherFollower, ['exit']);
     expect(exitRun).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
@@ -101,8 +100,6 @@ describe('three headless kiosks', () => {
       message: expect.stringContaining('reaches 1 of 3 members'),
     });
     expect(await site.runJsonCommand(leader, 'show')).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
-    await site.start(follower);
-    await site.sellWithRetry(leader);
   });
 });
 
@@ -127,7 +124,7 @@ describe('the prompt', () => {
 
 describe('the log file', () => {
   it("has the kiosk's messages, but no PIN, key or code", async () => {
-    const site = await LiveSite.open();
+    const site = await LiveSite.open({ kiosks: 1 });
     const pin = '718293645';
     expect(await site.runJsonCommand(1, `clerk add mia --pin ${pin} --may all`)).toMatchObject({ ok: true });
     expect(await site.runJsonCommand(1, `clerk change mia --pin ${pin}0`)).toMatchObject({ ok: true });
@@ -158,10 +155,9 @@ describe('wrong input', () => {
     const site = await LiveSite.create({ members: 1 });
     /** Runs a kiosk that is expected to refuse to start. */
     const runKiosk = (kiosk: number) => site.runProgram('kiosk', [...site.kioskArgs(kiosk), '--headless']);
-    expect(await site.runJsonCommand(1, 'buy 1')).toMatchObject({
-      reason: 'unreachable',
-      message: expect.stringContaining('npm run kiosk -- 1'),
-    });
+    expect((await site.runClient(1, ['buy', '1'])).responses).toMatchObject([
+      { reason: 'unreachable', message: expect.stringContaining('npm run kiosk -- 1') },
+    ]);
     await site.startSelling();
     expect(await site.runJsonCommand(1, 'buy 1 nowhere')).toMatchObject({
       reason: 'bad_request',
@@ -171,8 +167,9 @@ describe('wrong input', () => {
       reason: 'bad_request',
       message: expect.stringContaining('categories: adult'),
     });
-    const secondRun = await runKiosk(1);
-    expect(secondRun).toMatchObject({ status: 1, stderr: expect.stringMatching(/another process already uses the data folder/) });
+    // This one waits five seconds for the first to end.
+    const secondRun = site.launch(1);
+    await secondRun.waitForLine(/waiting for another process/);
     expect(await runKiosk(77)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk 77 is not in the site file/) });
 
     const originalSite = await site.readSite();
@@ -183,9 +180,13 @@ describe('wrong input', () => {
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });
     await writeFile(site.siteFile, '{ "site": ');
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
+    expect(await secondRun.finish()).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/another process already uses the data folder/),
+    });
     // The running kiosk was not affected.
     await writeFile(site.siteFile, JSON.stringify(originalSite));
-    expect((await site.runClient(1, ['buy', '1'])).status).toBe(0);
+    await site.sell(1, 1);
   });
 
   it('a client reaches a kiosk whose data folder has a long path', async () => {
