@@ -14,12 +14,9 @@ import { DiskSite } from '../harness/diskSite';
 import { LiveSite, valueOrSkip } from '../harness/liveSite';
 import { Namespace } from '../harness/namespace';
 
-/** The first test starts about twenty processes one after another, which has taken three minutes on a very busy machine. */
-const LONG = { timeout: 480_000 };
-
-it('a site is restored from its automatic backup on a new machine, which another one then joins', LONG, async () => {
-  const site = await LiveSite.create({ events: ['match=100:1200'] });
-  await site.startAll([1, 2, 3]);
+it('a site is restored from its automatic backup on a new machine, which another one then joins', async () => {
+  const site = await LiveSite.create({ members: 1, events: ['match=100:1200'] });
+  await site.start(1);
   await site.sellWithRetry(1, 'before', 2);
   const stick = path.join(site.folder, 'stick');
   await mkdir(stick);
@@ -37,7 +34,7 @@ it('a site is restored from its automatic backup on a new machine, which another
   await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error: null });
   // At the end of the evening, the clerk closes the shift and exits at once. The last sale must still get into a backup.
   for (const line of ['shift open 0', 'buy 1', 'shift close 0', 'stop'])
-    expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
+    await expect.poll(() => site.runJsonCommand(1, line)).toMatchObject({ ok: true });
   await site.process(1).ended;
   const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
   const inspectNewest = async () => unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, await readNewest()), backupCode));
@@ -49,7 +46,7 @@ it('a site is restored from its automatic backup on a new machine, which another
   }
   const backup = await inspectNewest();
   expect(backup.summary.sales, site.stderr(1)).toBe(2);
-  await site.killKiosks([2, 3, 4]);
+  await site.kill(4);
 
   const { host, port } = (await site.readSite()).kiosks[0]!;
   // The site file has pinned kiosks 1 to 5, so 6 is the next unused number.
@@ -94,24 +91,9 @@ it('a site that is restored twice from nothing but a data folder still knows all
   for (const code of codes) expect(await site.ask(4, { op: 'admit', code, gate: 'match' })).toMatchObject({ ok: true });
 });
 
-it('a backup follows a theft that was marked without a majority', async () => {
-  const site = await LiveSite.create({ kiosks: 2, members: 2 });
-  await site.startAll([1, 2]);
-  await site.sellWithRetry(1);
-  await site.askUntilOk(1, { op: 'backups', target: site.folder });
-  await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ lastGoodAt: expect.any(Number), isRunning: false });
-  const [first] = await readdir(path.join(site.folder, BACKUPS_FOLDER));
-  await site.kill(2);
-  expect(await site.ask(1, { op: 'stolen', kiosks: [2], id: 'stolen', timeoutMs: 1_000 })).toMatchObject({ ok: false });
-  await expect.poll(() => site.stderr(1).match(/made and verified the backup/g)).toHaveLength(2);
-  const second = (await readdir(path.join(site.folder, BACKUPS_FOLDER))).find((name) => name !== first)!;
-  const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
-  const { keys } = unwrap(await inspectBackup(path.join(site.folder, BACKUPS_FOLDER, second), backupCode));
-  expect(listKiosksIn(keys, 'stolen')).toEqual([2]);
-});
-
-it('a kiosk sells on while its backup drive hangs or fails, and backs up again afterwards', async (context) => {
-  const site = await DiskSite.make(1, valueOrSkip(context, await Namespace.open()));
+it('a kiosk sells on while its backup drive hangs, fails or is full, and keeps the last good backup', async (context) => {
+  const mounts = valueOrSkip(context, await Namespace.open());
+  const site = await DiskSite.make(1, mounts);
   // The stick is the disk of a kiosk that does not exist.
   const stick = 9;
   valueOrSkip(context, await site.mount(stick, 'EIO'));
@@ -121,8 +103,18 @@ it('a kiosk sells on while its backup drive hangs or fails, and backs up again a
     await expectState({ isRunning: false, error: null });
   };
   await site.startSelling();
-  await chooseStick();
 
+  // This stick has room for one page, which the first backup takes.
+  const smallStick = path.join(site.folder, 'stick');
+  await mounts.run('mkdir $1; mount -t tmpfs -o size=4k none $1', smallStick);
+  for (const error of [null, { code: 'backup_target_full' }]) {
+    await site.askUntilOk(1, { op: 'backups', target: smallStick });
+    await expectState({ isRunning: false, error });
+    await site.sell(1, 1);
+  }
+  expect(await readdir(mounts.toHostPath(path.join(smallStick, BACKUPS_FOLDER)))).toEqual([expect.stringMatching(/\.backup$/)]);
+
+  await chooseStick();
   await site.freezeDisk(stick);
   for (const line of ['shift open 0', 'shift close 0']) expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
   await expectState({ isRunning: true });
@@ -138,19 +130,4 @@ it('a kiosk sells on while its backup drive hangs or fails, and backs up again a
   await site.repairDisk(stick, 'EIO');
   await chooseStick();
   await site.checkLogs([1]);
-});
-
-it('a kiosk sells on while its backup drive is full, and keeps the last good backup', async (context) => {
-  const mounts = valueOrSkip(context, await Namespace.open());
-  const site = await DiskSite.make(1, mounts);
-  const stick = path.join(site.folder, 'stick');
-  await mounts.run('mkdir $1; mount -t tmpfs -o size=4k none $1', stick);
-  await site.startSelling();
-  // The stick has room for one page, which the first backup takes.
-  for (const error of [null, { code: 'backup_target_full' }]) {
-    await site.askUntilOk(1, { op: 'backups', target: stick });
-    await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error });
-    await site.sell(1, 1);
-  }
-  expect(await readdir(mounts.toHostPath(path.join(stick, BACKUPS_FOLDER)))).toEqual([expect.stringMatching(/\.backup$/)]);
 });

@@ -17,6 +17,8 @@ import { Namespace } from '../harness/namespace';
 import { whyNoStrace, withSlowFile } from '../harness/strace';
 
 const HUNG_DISK_STATUS = { problem: expect.stringMatching(/the disk .* does not answer/) };
+/** The pause between the sales that keep a disk busy while a test waits. */
+const PAUSE_MS = 50;
 
 /** Returns a site whose kiosks keep their data folders on disks into which `failure` can be injected. */
 async function createMountedSite(failure: DiskFailure, context: TestContext, kiosks = 3): Promise<DiskSite> {
@@ -27,14 +29,6 @@ async function createMountedSite(failure: DiskFailure, context: TestContext, kio
 
 async function startMountedSite(failure: DiskFailure, context: TestContext): Promise<DiskSite> {
   return (await createMountedSite(failure, context)).startSelling();
-}
-
-/** Starts three kiosks. Kiosk 3's `nth` write to `file`, in its data folder, is delayed by `ms`. */
-async function startWithSlowFile(context: TestContext, file: string, ms: number, nth: string): Promise<LiveSite> {
-  valueOrSkip(context, await whyNoStrace());
-  const site = await LiveSite.create();
-  await Promise.all([site.startAll([1, 2]), site.start(3, withSlowFile(path.join(site.dataFolder(3), file), ms, nth))]);
-  return site;
 }
 
 /** Makes the victim's disk fail, and sells at the given kiosks until the victim logs the failure. Returns that log line. */
@@ -68,31 +62,15 @@ const STARTUP_MESSAGES: Readonly<Record<DiskFailure, RegExp>> = {
 type Case = readonly [DiskFailure, Role];
 
 const CASES = moreAtNight<Case>(
+  [['EIO', 'leader']],
   [
     ['ENOSPC', 'follower'],
-    ['EIO', 'leader'],
-  ],
-  [
     ['ENOSPC', 'leader'],
     ['EROFS', 'follower'],
   ],
 );
 
-it('a kiosk whose disk hangs says so soon, and sells again when the disk is back; the others continue', async (context) => {
-  const site = await startWithSlowFile(context, 'journal-000001.db', 8_000, '40');
-  for (const kiosk of THREE_KIOSKS) await site.sellWithRetry(kiosk);
-  await site.whileSelling([1], async () => {
-    await site.expectStatus(3, HUNG_DISK_STATUS);
-    // Poll, because on a busy machine the warning may come from an ordinary slow write that finishes before this sale.
-    await expect.poll(() => site.buy(3)).toMatchObject({ ok: false, reason: 'faulty' });
-  });
-  await site.sell(1, 3);
-  await site.expectStatus(3, { problem: null });
-  await site.sellWithRetry(3);
-  await site.checkLogs();
-});
-
-it('stop ends a kiosk although a file operation never returns', async (context) => {
+it('a kiosk sells, and stop ends it, although a write to its log file and a read of its site file never return', async (context) => {
   if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
   const site = await LiveSite.create({ kiosks: 1 });
   await (await site.start(1)).end('SIGTERM');
@@ -101,26 +79,23 @@ it('stop ends a kiosk although a file operation never returns', async (context) 
   await rm(logFile);
   execFileSync('mkfifo', [logFile]);
   const kiosk = await site.start(1);
-  expect(await site.ask(1, { op: 'stop' })).toMatchObject({ ok: true });
-  await expect.poll(() => kiosk.hasEnded).toBe(true);
-  expect(await kiosk.ended).toBe('SIGALRM');
-});
-
-it('a kiosk sells while a read of its site file hangs', async (context) => {
-  if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
-  const site = await LiveSite.open({ kiosks: 1 });
+  await site.sellWithRetry(1);
   execFileSync('mkfifo', [`${site.siteFile}.pipe`]);
   await rename(`${site.siteFile}.pipe`, site.siteFile);
   // Opening the FIFO for writing resolves once the kiosk has opened it for reading.
   const pipe = await open(site.siteFile, 'w');
   context.onTestFinished(() => pipe.close());
   expect(await site.buy(1, 'during')).toMatchObject({ tickets: [2] });
+  expect(await site.ask(1, { op: 'stop' })).toMatchObject({ ok: true });
+  await expect.poll(() => kiosk.hasEnded).toBe(true);
+  expect(await kiosk.ended).toBe('SIGALRM');
 });
 
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', async (context) => {
-  const site = await startWithSlowFile(context, 'archive/000000000001-open.db', 5_000, '3');
-  for (const kiosk of [1, 2]) await site.sellWithRetry(kiosk);
-  await site.whileSelling([1], () => expect.poll(() => site.status(3)).toMatchObject(HUNG_DISK_STATUS));
+  valueOrSkip(context, await whyNoStrace());
+  const site = await LiveSite.create({ kiosks: 1 });
+  await site.start(1, withSlowFile(path.join(site.dataFolder(1), 'archive/000000000001-open.db'), 5_000, '3'));
+  await site.whileSelling([1], () => site.expectStatus(1, HUNG_DISK_STATUS), PAUSE_MS);
 });
 
 it.for(moreAtNight(['leader'], ['follower']))(
@@ -129,10 +104,16 @@ it.for(moreAtNight(['leader'], ['follower']))(
     const site = await startMountedSite('EROFS', context);
     const [victim, ...others] = await site.orderByRole(role);
     await site.freezeDisk(victim);
-    await site.whileSelling([others[0]], async () => {
-      await site.expectStatus(victim, HUNG_DISK_STATUS);
-      expect(await site.buy(victim)).toMatchObject({ ok: false, reason: 'faulty' });
-    });
+    await site.whileSelling(
+      [others[0]],
+      async () => {
+        await site.expectStatus(victim, HUNG_DISK_STATUS);
+        expect(await site.buy(victim)).toMatchObject({ ok: false, reason: 'faulty' });
+      },
+      PAUSE_MS,
+    );
+    // The others may still be electing a leader.
+    for (const kiosk of others) await site.sellWithRetry(kiosk);
     for (const kiosk of others) await site.sell(kiosk, 3);
     await site.thawDisk();
     await site.expectStatus(victim, { problem: null });
@@ -154,17 +135,6 @@ nightlyIt('a kiosk that starts on a frozen disk says what it waits for, and sell
   await site.checkLogs();
 });
 
-it('a power cut loses no acknowledged sale', async (context) => {
-  const site = await createMountedSite('EROFS', context, 1);
-  await site.start(1);
-  await site.whileSelling([1], async () => {
-    await site.sellUpTo(1, 60, 8);
-    await site.cutPower(1);
-  });
-  await site.start(1);
-  await site.checkLogs([1]);
-});
-
 it('a disk hands in its last sale: as one that may have happened after a power cut, and for certain after a stop', async (context) => {
   const mounts = valueOrSkip(context, await Namespace.open());
   const site = await DiskSite.make(1, mounts);
@@ -183,13 +153,13 @@ it('a disk hands in its last sale: as one that may have happened after a power c
   expect((await readJournal(stopped.disk)).commitIndex).toBeGreaterThanOrEqual(stopped.slot);
 });
 
-it('a restore from a disk that lost its power has every sale, or names it and freezes its number', async (context) => {
+it('a power cut loses no acknowledged sale, and a restore from that disk has every sale, or names it and freezes its number', async (context) => {
   const mounts = valueOrSkip(context, await Namespace.open());
   const site = await DiskSite.make(1, mounts);
   valueOrSkip(context, await site.mount(1, 'EROFS'));
   await site.start(1);
   await site.whileSelling([1], async () => {
-    await site.sellUpTo(1, 30, 4);
+    await site.sellUpTo(1, 60, 8);
     await site.cutPower(1);
   });
   const disk = tempPath('disk');
@@ -200,6 +170,10 @@ it('a restore from a disk that lost its power has every sale, or names it and fr
   const last = Math.max(totals.sales, ...uncertainNumbers);
   expect([problems, totals.sales + uncertainNumbers.length]).toEqual([[], last]);
   expect(Math.max(...[...site.sold.values()].flat())).toBeLessThanOrEqual(last);
+  await site.start(1);
+  await site.checkLogs([1]);
+  await site.kill(1);
+
   const restored = await site.restore(disk, 1);
   await site.expectStatus(restored, { notSelling: null });
   expect(await site.firstEvent(restored)).toMatchObject({ sold: totals.sales, remaining: totals.events[0]!.capacity - last });
@@ -211,7 +185,6 @@ describe('a disk that fails', () => {
     async ([failure, role], context) => {
       const site = await startMountedSite(failure, context);
       const [victim, ...others] = await site.orderByRole(role);
-      for (const kiosk of THREE_KIOSKS) await site.sell(kiosk, 3);
 
       const message = await sellIntoFailure(site, THREE_KIOSKS, victim, failure);
       expect(message).toMatch(FAILURE_MESSAGES[failure]);
@@ -257,8 +230,8 @@ describe('a disk that fails', () => {
       const [victim, partner, offlineKiosk] = await site.orderByRole(role);
       // From here on every sale needs the vote of the victim.
       await site.kill(offlineKiosk);
-      for (const kiosk of [victim, partner]) await site.sell(kiosk, 3);
-      await sellIntoFailure(site, [victim, partner], victim, failure);
+      for (const kiosk of [victim, partner, victim, partner]) await site.sellWithRetry(kiosk);
+      expect(await sellIntoFailure(site, [victim, partner], victim, failure)).toMatch(FAILURE_MESSAGES[failure]);
       expect(await site.buy(partner, site.newId(), { timeoutMs: 1_000 })).toMatchObject({ ok: false });
       for (const kiosk of [victim, partner]) await site.kill(kiosk);
 

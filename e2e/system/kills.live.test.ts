@@ -27,6 +27,9 @@ const SALES_BEFORE_SNAPSHOT = 16;
 /** Each test run kills the kiosk at only one in this many steps of a restart, starting at a random offset. */
 const STRIDE = DEPTH === 'nightly' ? 6 : 24;
 
+/** The pause between sales while strace attaches. Each sale lengthens the log that every later start must apply. */
+const PAUSE_MS = 20;
+
 /** The system calls that may write a journal record. */
 const APPEND_CALLS = 'write,pwrite64,writev,pwritev';
 const SEND_CALLS = 'write,writev,sendmsg';
@@ -66,26 +69,31 @@ async function expectPromiseKept(site: DiskSite, kiosk: number, previousBallot: 
 }
 
 describe('kill -9 at every step', () => {
-  it.for([
-    ['leader', sample(LEADER_CRASHES, { all: 2 })],
-    ['follower', FOLLOWER_CRASHES],
-  ] as const)('of a %s: every sale that needed its vote is on its disk', async ([role, points]) => {
+  it('of a leader and of a follower: every sale that needed its vote is on its disk', async () => {
+    const crashes = [
+      ...sample(LEADER_CRASHES, { all: 2 }).map((point) => ['leader', point] as const),
+      ...FOLLOWER_CRASHES.map((point) => ['follower', point] as const),
+    ];
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
     let activeKiosks: readonly number[] = [1, 2];
     let offlineKiosk = 3;
     await site.kill(offlineKiosk);
-    for (const point of points) {
+    for (const [role, point] of crashes) {
       for (const kiosk of activeKiosks) await site.sellWithRetry(kiosk);
       const [victim, partner] = await site.orderByRole(role, activeKiosks);
       const promisedBallot = await site.readPromisedBallot(victim);
-      await site.whileSelling(activeKiosks, async () => {
-        await site.sell(victim, 3);
-        await crashAt(site.process(victim), site.dataFolder(victim), point);
-        // Kill the only other kiosk that has these sales, so that nobody can supply anything that the victim has lost.
-        await site.kill(partner);
-      });
-      await expectPromiseKept(site, victim, promisedBallot, `${point.calls} ${point.on}`);
+      await site.whileSelling(
+        activeKiosks,
+        async () => {
+          for (let sale = 0; sale < 3; sale += 1) await site.sellWithRetry(victim);
+          await crashAt(site.process(victim), site.dataFolder(victim), point);
+          // Kill the only other kiosk that has these sales, so that nobody can supply anything that the victim has lost.
+          await site.kill(partner);
+        },
+        PAUSE_MS,
+      );
+      await expectPromiseKept(site, victim, promisedBallot, `${role}, ${point.calls} ${point.on}`);
       activeKiosks = [victim, offlineKiosk];
       await site.startAll(activeKiosks, TRACEABLE);
       await site.checkLogs(activeKiosks);

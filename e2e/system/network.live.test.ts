@@ -108,20 +108,17 @@ nightlyIt('the members find a kiosk that was away while the members changed', as
   await expectSale(1, 'back', 2);
 });
 
-it('a kiosk waits for its port', async () => {
+it('a kiosk waits for its port and for its previous process, and a machine with its files does not take its links', async () => {
+  await site.editSite((file) => ({ ...file, members: [1, 2] }));
   const { port } = (await site.readSite()).kiosks[0]!;
   const portBlocker = net.createServer().listen(port, '127.0.0.1');
   await once(portBlocker, 'listening');
-  await site.startAll([1, 2, 3]);
-  await site.sellWithRetry(1);
+  await site.startSelling();
   expect(site.stderr(1)).toContain(`waiting for port ${port}, which another process is using`);
   portBlocker.close();
-});
 
-it('a machine with the files of another kiosk does not take its links', async () => {
-  await site.startSelling();
   const dataFolder = `${site.dataFolder(2)}-wrong`;
-  const statusBefore = await site.status(2);
+  const original = site.process(2);
   const impostor = await site.start(2, { args: ['--data', dataFolder] });
   expect(await impostor.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
   const connection = await Connection.open(await findEndpoint(dataFolder));
@@ -129,16 +126,15 @@ it('a machine with the files of another kiosk does not take its links', async ()
     .poll(() => connection.execute({ op: 'status' }))
     .toMatchObject({ notSelling: expect.stringMatching(/^kiosk 2 runs twice.*let both start over/), remedy: 'start_over' });
   connection.close();
+  // Each of these sales needs the link between the two kiosks.
+  await site.sellWithRetry(2);
   await site.sell(2, 10);
-  const { ballot, connected } = statusBefore;
-  expect(await site.status(2)).toMatchObject({ ballot, connected });
-});
+  expect(await site.status(2)).toMatchObject({ connected: [1] });
+  await impostor.end();
 
-it('a kiosk waits until its previous process has ended', async () => {
-  const { pid } = await site.start(1);
-  process.kill(pid, 'SIGSTOP');
-  const secondStart = site.start(1);
-  await expect.poll(() => site.stderr(1)).toContain('waiting for another process to leave the data folder');
-  process.kill(pid, 'SIGKILL');
-  expect((await secondStart).stdout).toMatch(/^ready \{.*"kiosk":1\b/m);
+  original.signal('SIGSTOP');
+  const successor = site.launch(2);
+  expect(await successor.waitForLine(/waiting for another process to leave the data folder/)).not.toBeNull();
+  await original.end();
+  expect((await successor.waitUntilReady()).stdout).toMatch(/^ready \{.*"kiosk":2\b/m);
 });

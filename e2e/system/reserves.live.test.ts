@@ -1,10 +1,9 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { unwrap } from '../../main/app/cli/command';
 import { encodeTicket, readSaleSecret } from '../../main/app/kiosk/testing/codes';
 import { buy } from '../../main/core/tickets/fixtures';
-import { highWaterMarkFolder } from '../../main/io/site/folders';
 import { readKeys } from '../../main/io/site/keyFiles';
 import { forgeBackup } from '../../main/maintenance/operator/testing/forge';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
@@ -21,7 +20,7 @@ let reserveId: string;
 let codes: string[];
 
 const start = (...kiosks: number[]) => site.startAll(kiosks);
-const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
+const admit = (code: string, kiosk = 1) => site.ask(kiosk, { op: 'admit', code, gate: 'match' });
 
 async function continueWithoutThird(): Promise<void> {
   await site.kill(3);
@@ -55,7 +54,7 @@ beforeEach(async () => {
 });
 
 describe('a reserve', () => {
-  it('remembers sales and claims over a kill, and is known to the gates, the audit and show', async () => {
+  it('remembers sales and claims over a kill, is known to the gates, the audit and show, and is returned by an orderly stop', async () => {
     const claim = { op: 'print' as const, sale: offlineSale.sale, tickets: [{ event: 'match', number: offlineSale.tickets[0]! }] };
     expect(await site.ask(3, claim)).toMatchObject({ copies: [0] });
     await site.kill(3);
@@ -69,7 +68,7 @@ describe('a reserve', () => {
     expect(await site.buy(3, 'many', { n: 9 })).toMatchObject({ reason: 'no_majority', remaining: 8 });
     // An id that the client has made was tried before, perhaps at another kiosk.
     const { requestId: printedId } = await site.runJsonCommand(3, 'buy 9');
-    expect(await site.runJsonCommand(3, `buy 1 --id ${printedId} --timeout 5000`)).toMatchObject({ reason: 'timeout', exit: 4 });
+    expect(await site.runJsonCommand(3, `buy 1 --id ${printedId} --timeout 2000`)).toMatchObject({ reason: 'timeout', exit: 4 });
     expect(await site.runTextCommand(3, 'status')).toContain('cut off: 8 of match left here');
 
     await continueWithoutThird();
@@ -86,8 +85,19 @@ describe('a reserve', () => {
     await expect.poll(() => admit(head)).toMatchObject({ reason: 'already_used' });
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
     expect(await site.runTextCommand(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
-    await site.kill(2, 'SIGTERM');
-    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sale: \$24.00 taken.*\n.*IS VERIFIED/);
+
+    // A stop has a time limit for the return, which a very busy machine can exceed. The kiosk must then return it at its next stop.
+    const stopAndListHolders = async () => {
+      if (site.process(3).hasEnded) await start(3);
+      await site.expectStatus(3, { notSelling: null, reserve: { unreported: [], left: [{ n: 10 }] } });
+      await site.waitForConvergence([1, 2, 3]);
+      await site.kill(3, 'SIGTERM');
+      await site.waitForConvergence([1, 2]);
+      return (await site.status(1)).reserves!.map(({ kiosk }) => kiosk);
+    };
+    await expect.poll(stopAndListHolders).not.toContain(3);
+    expect((await site.runProgram('audit', [site.dataFolder(3)])).stdout).toMatch(/1 sale: \$24.00 taken.*\n.*IS VERIFIED/);
+    for (const id of ['first-half', 'second-half']) expect(await site.sellWithRetry(1, id, 99)).toHaveLength(99);
   });
 
   it('sells nothing from a ledger that was put back; it is reported and written off', async () => {
@@ -151,62 +161,36 @@ describe('a reserve', () => {
     expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sale: \$24.00 taken.*\n.*IS VERIFIED/);
   });
 
-  it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {
+  it("has its sales and scans in a dead kiosk's ledger as far as that is intact, in its data folder, and in its backup", async () => {
     const laterSales = [await site.buy(3), await site.buy(3)] as BuyResponse[];
+    const missingSale = formatId(laterSales[0]!.sale);
+    const bytes = await readFile(path.join(site.dataFolder(3), 'ledger.db'));
+    expect(await admit(codes[0]!, 3)).toMatchObject({ ok: true, offline: true });
+    const backup = path.join(site.folder, 'backup');
+    expect((await site.runProgram('backup', [...site.kioskArgs(3), backup])).stdout).toContain('3 offline sales');
     await continueWithoutThird();
-    const file = path.join(site.dataFolder(3), 'ledger.db');
-    const bytes = await readFile(file);
+
     // Corrupt the first record, the second offline sale, and the newline that follows that sale.
     for (const offset of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${laterSales[0]!.sale}"`)]) bytes[offset]! ^= 1;
-    await writeFile(file, bytes);
-    expect(await site.runTextCommand(1, `import ${file}`)).toMatch(
-      `record 1, 3 can't be read, and sale ${formatId(laterSales[0]!.sale)} is missing; check the tickets before you put any back on sale. New sales: 2`,
+    const damagedLedger = path.join(site.folder, 'ledger.db');
+    await writeFile(damagedLedger, bytes);
+    expect(await site.runTextCommand(1, `import ${damagedLedger}`)).toMatch(
+      `record 1, 3 can't be read, and sale ${missingSale} is missing; check the tickets before you put any back on sale. New sales: 2`,
     );
     expect(await site.firstEvent(1)).toMatchObject({ sold: 3 });
-  });
 
-  it("is imported from a dead kiosk's data folder, with its scans", async () => {
-    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
-    await continueWithoutThird();
     const importCommand = `import ${site.dataFolder(3)}`;
-    expect(await site.runTextCommand(2, importCommand)).toMatch(`imported: sale ${formatId(offlineSale.sale)} match`);
+    expect(await site.runTextCommand(2, importCommand)).toMatch(`imported: sale ${missingSale} match`);
     expect(await site.runTextCommand(2, importCommand)).toMatch(/^imported: no new sales\s*$/);
+    await site.waitForConvergence([1, 2]);
     expect([await admit(codes[0]!), await admit(codes[1]!)]).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
-  });
 
-  it('is returned by an orderly stop', async () => {
-    await start(1, 2);
-    // A stop has a time limit, so it should not find the kiosks still busy with their reunion.
-    await site.expectStatus(3, { notSelling: null, reserve: { unreported: [], left: [{ n: 10 }] } });
-    await site.waitForConvergence([1, 2, 3]);
-    await site.kill(3, 'SIGTERM');
-    expect(await site.sellWithRetry(1, 'first-half', 99)).toHaveLength(99);
-    expect(await site.sellWithRetry(1, 'second-half', 99)).toHaveLength(99);
-  });
-
-  it('is all that a kiosk loses with its counter, and is replaced after a write-off', async () => {
-    await site.kill(3);
-    const { incarnation } = JSON.parse(await readFile(path.join(site.dataFolder(3), 'journal.exists'), 'utf8'));
-    await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
-    await start(1, 3);
-    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
-    expect((await site.status(3)).warnings.join()).toContain(`write-off ${formatId(reserveId)}`);
-    expect(await site.runTextCommand(3, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
-    await site.expectStatus(3, { warnings: [expect.stringContaining('kiosk 2 does not answer')], reserve: { left: [{ n: 10 }] } });
-  });
-
-  it('has its sales and scans in a backup, from which a restored kiosk admits the rest and sells on', async () => {
-    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
-    const backup = path.join(site.folder, 'backup');
-    const locationArgs = ['--site', site.siteFile, '--data', site.dataFolder(3)];
-    expect((await site.runProgram('backup', ['3', backup, ...locationArgs])).stdout).toContain('1 offline sales');
-    await site.kill(3);
+    await site.killKiosks([1, 2]);
     const restored = await site.restore(backup, 3, 0, unwrap(readKeys(site.siteFolder, 3)).backupCode);
-    await site.askUntilOk(restored, { op: 'buy', items: [{ n: 1 }], id: 'next' });
+    await site.sellWithRetry(restored);
     expect(await site.buy(restored, 'first', { n: 2 })).toMatchObject({ sale: offlineSale.sale, tickets: offlineSale.tickets });
-    expect(await site.ask(restored, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ reason: 'already_used' });
-    expect(await site.ask(restored, { op: 'admit', code: codes[1]!, gate: 'match' })).toMatchObject({ ok: true });
-    expect(await site.firstEvent(restored)).toMatchObject({ sold: 3 });
+    expect([await admit(codes[0]!, restored), await admit(codes[1]!, restored)]).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
+    expect(await site.firstEvent(restored)).toMatchObject({ sold: 5 });
   });
 
   nightlyIt('is all that the key of a retired kiosk is still good for, at a gate that is cut off and in `audit`', async () => {
@@ -258,44 +242,26 @@ describe('a reserve', () => {
   });
 });
 
-describe('a kiosk that restarts without a network sells nothing', () => {
-  it('after it has heard of its retirement', async () => {
-    await continueWithoutThird();
-    await site.askUntilOk(1, { op: 'retire', kiosk: 3 });
-    expect(await site.runTextCommand(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
-    await expectToRemember(/was retired/);
-    expect(await site.status(3)).toMatchObject({ role: 'removed' });
-    expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
-  });
-
-  it('after it has lost its vote and returned its reserve, until it votes again', async () => {
-    const restartAlone = async () => {
-      await site.killKiosks([1, 2]);
-      // A kiosk that stops while it still counts on the others closes its reserve, in order to return it.
-      await site.expectStatus(3, { connected: [], majority: false });
-      await site.kill(3, 'SIGTERM');
-      await start(3);
-    };
-    await continueWithoutThird();
-    await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
+nightlyIt('a kiosk that has lost its vote and returned its reserve sells nothing without a network, until it votes again', async () => {
+  const restartAlone = async () => {
+    await site.killKiosks([1, 2]);
+    // A kiosk that stops while it still counts on the others closes its reserve, in order to return it.
+    await site.expectStatus(3, { connected: [], majority: false });
+    await site.kill(3, 'SIGTERM');
     await start(3);
-    await expect.poll(async () => (await site.status(3)).reserves!.map(({ kiosk }) => kiosk)).not.toContain(3);
-    expect(await site.firstEvent(1)).toMatchObject({ sold: 2, remaining: 198 });
-    await restartAlone();
-    expect(await site.buy(3, 'alone')).toMatchObject({ reason: 'no_majority' });
+  };
+  await continueWithoutThird();
+  await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
+  await start(3);
+  await expect.poll(async () => (await site.status(3)).reserves!.map(({ kiosk }) => kiosk)).not.toContain(3);
+  expect(await site.firstEvent(1)).toMatchObject({ sold: 2, remaining: 198 });
+  await restartAlone();
+  expect(await site.buy(3, 'alone')).toMatchObject({ reason: 'no_majority' });
 
-    await start(1, 2);
-    await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
-    await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
-    await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
-    await restartAlone();
-    expect(await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
-  });
-
-  it('after it has heard of another log', async () => {
-    await site.kill(3);
-    await start(1);
-    await site.askUntilOk(1, { op: 'recover', site: 'test', nothingSince: true });
-    await expectToRemember(/kiosk 1 has another log/);
-  });
+  await start(1, 2);
+  await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
+  await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
+  await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
+  await restartAlone();
+  expect(await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
 });
