@@ -128,7 +128,7 @@ it('an unknown or revoked key gets a greeting and nothing else, and stops no sal
 it('a left-behind key gets no link, and stops the sales only until it is retired', async () => {
   const site = await LiveSite.open({ kiosks: 2 });
   await site.kill(2);
-  await expect.poll(() => site.runClient(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
+  await expect.poll(() => site.runJsonCommand(1, 'recover test match=1')).toMatchObject({ exit: 0 });
   await site.sellWithRetry(1);
   const keys = await readDisk(site, 2);
   expect(await knock(site, 1, keys)).toMatch(/^\w+ 1 left_behind$/);

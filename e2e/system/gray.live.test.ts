@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { encodeTicket, readSaleSecret } from '../../main/app/kiosk/testing/codes';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
+import { moreAtNight } from '../../shared/testing/depth';
+import { nightlyIt } from '../../shared/testing/slow';
 import { GrayHosts } from '../harness/grayHosts';
 import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../harness/liveSite';
 import { HANGS } from '../harness/slowDisk';
@@ -10,7 +12,7 @@ const REPEAT_COUNT = 1_000;
 /** On a busy machine, the last repeat waits for its turn longer than a client does by default. */
 const REPEAT_TIMEOUT_MS = 60_000;
 
-it.for(['leader', 'follower'] as const)(
+it.for(moreAtNight(['leader'], ['follower']))(
   "a healthy %s sells, prints and admits while one kiosk is dead and the other's disk hangs, and reports it all later",
   async (role, context) => {
     const site = await LiveSite.create({ kiosks: 3 });
@@ -45,7 +47,7 @@ it.for(['leader', 'follower'] as const)(
   },
 );
 
-it('a thousand repeats of finished requests at once all get their first answer, and the leader stays', async () => {
+nightlyIt('a thousand repeats of finished requests at once all get their first answer, and the leader stays', async () => {
   const site = await LiveSite.open({ kiosks: 3 });
   await site.sellUpTo(1, REPEAT_COUNT);
   const sales = [...site.sold];

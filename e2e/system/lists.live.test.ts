@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { SNAPSHOT_INTERVAL_COMMANDS } from '../../main/app/kiosk/timing';
 import { readListKeys } from '../../main/io/site/keyFiles';
 import type { ListRequest } from '../../shared/commands/gate/list.format';
+import { DEPTH } from '../../shared/testing/depth';
 import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite, THREE_KIOSKS } from '../harness/liveSite';
 
@@ -82,7 +83,9 @@ it("no file ever has a student's number or a bank card, and after Erase none has
     expect(refusal).toMatchObject({ reason: 'bad_code' });
     expect(JSON.stringify(refusal)).not.toContain(BANK_CARD);
   }
-  await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + 10);
+  // A snapshot has only what the log has had, and takes thousands of sales.
+  if (DEPTH === 'nightly') await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + 10);
+  await site.waitForConvergence(THREE_KIOSKS);
   await site.killKiosks([1, 2]);
   await expect.poll(() => admit(3, swipe(STUDENTS[4]!), 'offline')).toMatchObject({ ok: true, offline: true });
   await site.startAll([1, 2]);
@@ -124,7 +127,7 @@ it('a cut-off gate says how old its lists are, the others say that it is missing
   const { site, change, admit, waitForKeys } = await openSite();
   const badges = { kind: 'import', name: 'Badges' } as const;
   const codes = ['04a224b2c35e81', '04B224B2C35E81', '04c224b2c35e81'];
-  await change(1, { ...badges, events: ['match'], codes });
+  await site.askUntilOk(1, { op: 'list', action: { ...badges, events: ['match'], codes } });
   const importedAt = Date.now();
   for (const code of codes) {
     const [small, capitals] = [code.toLowerCase(), code.toUpperCase()];
@@ -144,10 +147,8 @@ it('a cut-off gate says how old its lists are, the others say that it is missing
   const killedAt = Date.now();
   await site.askUntilOk(1, { op: 'list', action: { ...badges, events: ['match'], codes: [...codes, STUDENTS[0]!] } });
   await expect.poll(() => site.ask(1, { op: 'attendance' })).toMatchObject({ missingGates: [3] });
-  for (const words of [['attendance'], ['show'], ['admit', STUDENTS[0]!, '--event', 'match']]) {
-    const { stdout } = await site.runProgram('client', [...site.kioskArgs(1), ...words]);
-    expect(stdout).toMatch(/\d inside.*a gate is missing from the count: kiosk 3/s);
-  }
+  for (const line of ['attendance', 'show', `admit ${STUDENTS[0]} --event match`])
+    expect(await site.runTextCommand(1, line)).toMatch(/\d inside.*a gate is missing from the count: kiosk 3/s);
 
   // Its start must not pass for the time of its lists.
   await site.killKiosks([1, 2]);

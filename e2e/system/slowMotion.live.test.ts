@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { expect, it } from 'vitest';
 import { findEndpoint } from '../../main/io/client/address';
 import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FACTOR, SLOW_MOTION_FILE } from '../../main/io/driver/slowMotion';
+import { DEPTH } from '../../shared/testing/depth';
 import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite, THREE_KIOSKS } from '../harness/liveSite';
 
@@ -40,23 +41,27 @@ async function readJournal(site: LiveSite, kiosk: number): Promise<string> {
   return (await Promise.all(segments.map((name) => readFile(path.join(folder, name), 'utf8')))).join('');
 }
 
-it('slows every kiosk of a demo site, also one that joins, without an election or a warning', async () => {
+it('slows every kiosk of a demo site, at night also one that joins, without an election or a warning', async () => {
   const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openDemo();
-  const { ballot } = await site.status(leader);
   await setSlowMotion(true);
   const slowSince = new Date();
+  // At full speed, a busy machine can cause an election at any time.
+  const { ballot } = await site.status(leader);
   for (const ms of await Promise.all(followers.map(timeSale))) expect(ms).toBeGreaterThan(SLOW_SALE_MS - SLOW_MOTION_DELAY_MS);
-  await site.start(4);
-  expect(await site.changeMembership(leader, 'add', 4)).toMatchObject({ ok: true });
-  await site.expectStatus(4, { role: 'follower', leader });
-  // Among four members, it also needs the vote of another follower.
-  expect(await timeSale(4)).toBeGreaterThan(SLOW_SALE_MS + SLOW_MOTION_DELAY_MS);
+  const isJoining = DEPTH === 'nightly';
+  if (isJoining) {
+    await site.start(4);
+    expect(await site.changeMembership(leader, 'add', 4)).toMatchObject({ ok: true });
+    await site.expectStatus(4, { role: 'follower', leader });
+    // Among four members, it also needs the vote of another follower.
+    expect(await timeSale(4)).toBeGreaterThan(SLOW_SALE_MS + SLOW_MOTION_DELAY_MS);
+  }
   expect(listWarnings(slowSince)).toEqual([]);
 
   const interruptedSale = timeSale(followers[0]);
   await setSlowMotion(false);
   await interruptedSale;
-  await site.checkLogs([1, 2, 3, 4]);
+  await site.checkLogs(isJoining ? [1, 2, 3, 4] : THREE_KIOSKS);
   for (const kiosk of THREE_KIOSKS) expect(await site.status(kiosk)).toMatchObject({ ballot });
 });
 

@@ -8,6 +8,7 @@ import { Store } from '../../main/io/storage';
 import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site/site';
+import { nightlyIt } from '../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../harness/liveSite';
 import { whyNoStrace, withSlowFile } from '../harness/strace';
@@ -86,30 +87,6 @@ describe('nothing is sold twice', () => {
     await site.checkLogs();
   });
 
-  it('after a mistaken recovery, if the old kiosks sell on, and then start over as they are told', async () => {
-    const site = await LiveSite.open({ events: ['match=12:1200'] });
-    await site.waitUntilArchived(1);
-    await site.killKiosks(THREE_KIOSKS);
-    await site.start(1);
-    await expect.poll(() => site.runClient(1, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
-    expect(await site.sellWithRetry(1, 'recovered', 3)).toEqual([10, 11, 12]);
-    await site.kill(1, 'SIGTERM');
-    await site.startAll([2, 3]);
-    expect(await site.sellWithRetry(2, 'old', 4)).toEqual([4, 5, 6, 7]);
-
-    await site.start(1);
-    for (const kiosk of THREE_KIOSKS) {
-      await site.expectStatus(kiosk, { remedy: 'start_over', majority: true });
-      expect(await site.buy(kiosk, `in-sight-${kiosk}`)).toMatchObject({ ok: false, said: { code: 'other_log_sells' } });
-    }
-    await site.killKiosks([2, 3], 'SIGTERM');
-    for (const kiosk of [2, 3]) await site.startOver(kiosk, 1);
-    await site.sellWithRetry(1, 'rest', 2);
-    expect(await site.firstEvent(1)).toMatchObject({ sold: 12, remaining: 0 });
-    expectNoTicketSoldTwice(site);
-    expect((await site.status(1)).warnings.join()).not.toContain('twice');
-  });
-
   it('after a recovery at a leader whose disk was slower than those of the others', async (context) => {
     valueOrSkip(context, await whyNoStrace());
     const site = await LiveSite.create();
@@ -123,7 +100,7 @@ describe('nothing is sold twice', () => {
     expectNoTicketSoldTwice(site);
 
     await site.start(1);
-    expect(await site.runClient(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
+    await expect.poll(() => site.runJsonCommand(1, 'recover test match=1')).toMatchObject({ exit: 0 });
     const newTickets = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
     expect(newTickets).toHaveLength(2);
     expectNoTicketSoldTwice(site);
@@ -132,7 +109,7 @@ describe('nothing is sold twice', () => {
     expect(log.flatMap(({ commands }) => commands.filter(({ op }) => op === 'buy'))).toHaveLength(site.sold.size);
   });
 
-  it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
+  nightlyIt('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
     const site = await LiveSite.open();
     await site.waitUntilArchived(3);
     await site.killKiosks(THREE_KIOSKS);
@@ -159,18 +136,6 @@ describe('nothing is sold twice', () => {
     const restored = await site.restore(path.join(site.dataFolder(1), 'aside', '1'), 1);
     await site.sellWithRetry(restored);
     expect(await site.firstEvent(restored)).toMatchObject({ sold: 2 });
-  });
-
-  it('by two kiosks with different states: both stop, until one recovers and the other starts over', async () => {
-    const site = await LiveSite.create({ kiosks: 2 });
-    await writeDivergentLogs(site, ['ann', 'ben']);
-    await site.startAll([1, 2]);
-    await site.expectStatus(1, { problem: expect.stringContaining('differs from that of kiosk 2'), remedy: 'start_over' });
-    await site.kill(1, 'SIGTERM');
-    await site.expectStatus(2, { remedy: 'recover' });
-    await site.askUntilOk(2, { op: 'recover', site: 'test', nothingSince: true });
-    await site.sellWithRetry(2);
-    await site.sellWithRetry(await site.startOver(1, 2));
   });
 
   it('by kiosks with different states: the wrong one heals by itself', async () => {

@@ -16,7 +16,7 @@ const THIEF_MARKS = [/thief-1/, /thief(?!-)/, /can no longer sign in/];
 
 async function openAndLoseKiosk(): Promise<LiveSite> {
   const site = await LiveSite.open({ kiosks: 3 });
-  expect(await site.runJsonCommand(1, 'clerk add ann --pin 730194 --may all')).toMatchObject({ ok: true });
+  await expect.poll(() => site.runJsonCommand(1, 'clerk add ann --pin 730194 --may all')).toMatchObject({ ok: true });
   await site.waitForConvergence([1, 2, 3]);
   await site.killKiosks([2, 3]);
   await site.expectStatus(1, { connected: [] });
@@ -66,7 +66,7 @@ it("the thief adds a manager: kiosk 1 says to mark first, and never takes the th
   await expectCleanLog(site, { handIn: 'stolen' });
 });
 
-it.for(moreAtNight(['stolen 1'], ['retire 1']))('the thief types `%s`: kiosk 1 says to mark the kiosk that says so', async (line) => {
+it.for(moreAtNight([], ['stolen 1', 'retire 1']))('the thief types `%s`: kiosk 1 says to mark the kiosk that says so', async (line) => {
   const site = await openAndLoseKiosk();
   await letThiefWork(site, [line]);
   await site.start(2);
@@ -95,7 +95,7 @@ nightlyIt("the thief sells while kiosk 1 has recovered: both sides say to keep k
   await expectCleanLog(site, { handIn: 'none', distrusted: { sales: THIEF_SALES } });
 });
 
-it('a theft that both logs know of does not keep a machine from handing in its sales across a recovery', async () => {
+nightlyIt('a theft that both logs know of does not keep a machine from handing in its sales across a recovery', async () => {
   const site = await LiveSite.open({ kiosks: 3 });
   await site.kill(3);
   await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });

@@ -19,10 +19,14 @@ it('a vote can be taken and given again, which is no incident; a key is revoked 
   const site = await LiveSite.open({ kiosks: 3 });
   const [leader, one, other] = await site.orderByRole('leader');
   const isUntroubled = { notSelling: null, remedy: null, warnings: [] };
-  expect(await site.changeMembership(one, 'remove', leader)).toMatchObject({ ok: true, members: [one, other] });
+  const removal = { op: 'change', change: 'remove', kiosk: leader, id: 'remove' } as const;
+  expect(await site.askUntilOk(one, removal)).toMatchObject({ members: [one, other] });
   await site.expectStatus(leader, { role: 'learner', ...isUntroubled });
   await site.sellWithRetry(leader);
   expect(await site.changeMembership(leader, 'add', leader)).toMatchObject({ ok: true, members: [1, 2, 3] });
+  // The first removal has succeeded, but the kiosk is a member again.
+  await site.expectStatus(one, { members: [1, 2, 3] });
+  expect(await site.askDespiteElections(one, removal)).toMatchObject({ reason: 'id_reused' });
   for (const kiosk of [1, 2, 3]) {
     await site.expectStatus(kiosk, isUntroubled);
     expect((await site.status(kiosk)).incidents).toBeUndefined();
@@ -80,32 +84,48 @@ nightlyIt('a kiosk that was off while another got its vote back forms a majority
   for (const kiosk of [2, 4]) await site.sellWithRetry(kiosk);
 });
 
-it('while a voter is off, a kiosk of the site file gets a vote at once, and a paired one sells until its vote comes by itself', async () => {
-  const site = await LiveSite.open({ kiosks: 4 });
-  await site.kill(3);
-  await site.start(4);
-  await expect.poll(() => site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
-  const kiosk = await site.pair(4);
-  await site.sellWithRetry(kiosk);
-  for (const at of [1, kiosk]) await site.expectStatus(at, { members: [1, 2, 3, 4], awaitingVote: [{ kiosk, awaited: [3] }] });
-  await site.start(3);
-  await site.expectStatus(1, { members: [1, 2, 3, 4, kiosk] });
-  expect(readKeyState(site, 3, kiosk)).toBe('known');
-});
+nightlyIt(
+  'while a voter is off, a kiosk of the site file gets a vote at once, and a paired one sells until its vote comes by itself',
+  async () => {
+    const site = await LiveSite.open({ kiosks: 4 });
+    await site.kill(3);
+    await site.start(4);
+    await expect.poll(() => site.changeMembership(1, 'add', 4)).toMatchObject({ ok: true });
+    const kiosk = await site.pair(4);
+    await site.sellWithRetry(kiosk);
+    for (const at of [1, kiosk]) await site.expectStatus(at, { members: [1, 2, 3, 4], awaitingVote: [{ kiosk, awaited: [3] }] });
+    await site.start(3);
+    await site.expectStatus(1, { members: [1, 2, 3, 4, kiosk] });
+    expect(readKeyState(site, 3, kiosk)).toBe('known');
+  },
+);
 
-it.for([
-  { line: 'retire 3', off: [3], response: { ok: true }, saved: 'retired' },
-  { line: 'stolen 3', off: [2, 3], response: { said: { code: 'stolen_not_saved' } }, saved: 'stolen' },
-])('$line warns while the keyring is not saved, and saves it once the disk allows', async ({ line, off, response, saved }) => {
-  const site = await LiveSite.open({ kiosks: 3 });
-  await site.killKiosks(off);
-  const obstacle = path.join(keysFolder(site.siteFolder, 1), 'keyring.json');
-  await rm(obstacle, { force: true });
-  await mkdir(obstacle);
-  await expect.poll(() => site.runJsonCommand(1, line)).toMatchObject(response);
-  await site.expectStatus(1, { warnings: expect.arrayContaining([expect.stringContaining("can't save which kiosks")]) });
-  await rm(obstacle, { recursive: true });
-  await expect.poll(() => readKeyState(site, 1, 3)).toBe(saved);
+it('`retire` and `stolen` warn until the keyring is saved, and other users can neither read the data nor use the socket', async () => {
+  const site = await LiveSite.create({ kiosks: 3, members: 2 });
+  // The permissions must not depend on the umask.
+  const previousUmask = process.umask(0);
+  await site.startSelling().finally(() => process.umask(previousUmask));
+  const expectLateSave = async (command: string, kiosk: number, response: object, saved: string) => {
+    const warning = expect.arrayContaining([expect.stringContaining("can't save which kiosks")]);
+    const obstacle = path.join(keysFolder(site.siteFolder, 1), 'keyring.json');
+    await rm(obstacle, { force: true });
+    await mkdir(obstacle);
+    await expect.poll(() => site.runJsonCommand(1, `${command} ${kiosk}`)).toMatchObject(response);
+    await site.expectStatus(1, { warnings: warning });
+    await rm(obstacle, { recursive: true });
+    await expect.poll(() => readKeyState(site, 1, kiosk)).toBe(saved);
+    await expect.poll(async () => (await site.status(1)).warnings).not.toEqual(warning);
+  };
+  await expectLateSave('retire', 3, { ok: true }, 'retired');
+  await site.kill(2);
+  await expectLateSave('stolen', 2, { said: { code: 'stolen_not_saved' } }, 'stolen');
+
+  // A running kiosk may rename a file after it has been listed. A killed one leaves its socket behind.
+  await site.kill(1);
+  const folder = site.dataFolder(1);
+  const readMode = async (name: string) => (await lstat(path.join(folder, name))).mode & 0o777;
+  expect([await readMode('.'), await readMode('client.sock')]).toEqual([0o700, 0o600]);
+  for (const name of await readdir(folder, { recursive: true })) expect((await readMode(name)) & 0o077, name).toBe(0);
 });
 
 it('`retire` is answered only once the journal and the keyring have it, even on a slow disk', async (context) => {
@@ -125,14 +145,6 @@ it('`retire` is answered only once the journal and the keyring have it, even on 
   expect((await site.status(1)).applied).toBeGreaterThanOrEqual(inForce!);
 });
 
-it('`change remove` is not answered with the success of an earlier request while the kiosk is a member again', async () => {
-  const site = await LiveSite.open({ kiosks: 3 });
-  const request = { op: 'change', change: 'remove', kiosk: 3, id: 'remove' } as const;
-  await site.askUntilOk(1, request);
-  expect(await site.changeMembership(1, 'add', 3)).toMatchObject({ ok: true });
-  expect(await site.ask(1, request)).toMatchObject({ reason: 'id_reused' });
-});
-
 describe('the only member of a site', () => {
   it('does not found it again after losing its data, once it has enrolled a kiosk', async () => {
     const site = await LiveSite.create({ kiosks: 1 });
@@ -145,29 +157,5 @@ describe('the only member of a site', () => {
     await site.start(1, { env: { XDG_STATE_HOME: path.join(site.folder, 'state') } });
     expect(await site.buy(1, 'again')).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(await site.status(1)).toMatchObject({ applied: 0 });
-  });
-});
-
-describe('other users of the machine', () => {
-  it('can neither read the data folder nor use the socket', async () => {
-    const site = await LiveSite.create({ kiosks: 3 });
-    // The permissions must not depend on the umask.
-    const previousUmask = process.umask(0);
-    await site.startSelling().finally(() => process.umask(previousUmask));
-    // A running kiosk may rename a file after it has been listed. A killed one leaves its socket behind.
-    await site.kill(1);
-    const exposedFiles: string[] = [];
-    const checkModes = async (folder: string): Promise<void> => {
-      for (const name of await readdir(folder)) {
-        const file = path.join(folder, name);
-        const stats = await lstat(file);
-        if ((stats.mode & 0o077) !== 0) exposedFiles.push(`${path.relative(site.folder, file)} ${(stats.mode & 0o777).toString(8)}`);
-        if (stats.isDirectory()) await checkModes(file);
-      }
-    };
-    expect((await lstat(site.dataFolder(1))).mode & 0o777).toBe(0o700);
-    await checkModes(site.dataFolder(1));
-    expect(exposedFiles).toEqual([]);
-    expect((await lstat(path.join(site.dataFolder(1), 'client.sock'))).mode & 0o777).toBe(0o600);
   });
 });

@@ -26,7 +26,9 @@ const LAST_RELEASE = RELEASES.findLast((version) => version !== APP_VERSION)!;
 /** The command version is that of the current sources, unless they have not raised it yet. */
 const NEXT_VERSIONS = { app: '99.0.0', commands: LINKED_COMMANDS_VERSION + 1 };
 /** The pause between sales, which keeps them from starving the rest of the test. */
-const PAUSE_MS = 20;
+const PAUSE_MS = 150;
+/** The next release takes a snapshot after so many slots, so that the test needs few sales for one. */
+const SNAPSHOT_SLOTS = 100;
 /** A backup has a low priority, so on a busy machine it can outlast the usual timeouts. */
 const BACKUP_TIMEOUT_MS = 300_000;
 const UPDATE_MESSAGE = /update this kiosk/;
@@ -49,7 +51,7 @@ async function buildNextRelease(folder: string): Promise<string> {
   await bundleCli(folder, [
     ['main/lib/version.ts', `'${APP_VERSION}'`, `'${NEXT_VERSIONS.app}'`],
     ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT_VERSIONS.commands};`],
-    ['main/app/kiosk/timing.ts', 'SNAPSHOT_INTERVAL_SLOTS = 4_096', 'SNAPSHOT_INTERVAL_SLOTS = 100'],
+    ['main/app/kiosk/timing.ts', 'SNAPSHOT_INTERVAL_SLOTS = 4_096', `SNAPSHOT_INTERVAL_SLOTS = ${SNAPSHOT_SLOTS}`],
     ['main/app/kiosk/timing.ts', 'KEPT_SLOTS = 512', 'KEPT_SLOTS = 64'],
     ['shared/commands/money/payment.format.ts', "{ op: z.literal('payment'),", "{ op: z.literal('payment'), note: z.string().optional(),"],
     [
@@ -167,6 +169,7 @@ describe('the last release', () => {
       expect(await enabledVersions(KIOSKS.find((other) => other !== kiosk)!)).not.toContain(NEXT_VERSIONS.commands);
       if (kiosk === 3) {
         // An old kiosk that is far behind learns the state from a snapshot of the next program.
+        while ((await site.status(1)).applied < 2 * SNAPSHOT_SLOTS) await traceSale(1);
         await start(oldProgram, [5]);
         await expect.poll(() => site.stderr(5)).toContain('continues from the state of slot');
       }

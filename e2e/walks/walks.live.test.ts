@@ -18,6 +18,8 @@ import { Verdict } from './verdict';
 const listSeeds = (first: number, length: number) => Array.from({ length }, (_, index) => first + index);
 
 const STEP_COUNT = 10;
+/** The one walk of `.ci/run` is short. With SEED, it goes on after these steps. */
+const STEP_LIMIT = process.env.SEED === undefined ? byDepth({ quick: 0, all: 4, nightly: STEP_COUNT }) : STEP_COUNT;
 const WALK_TIMEOUT_MS = 600_000;
 /** From this seed on, a walk begins with the theft of three of five voters. It then takes no step, the next seed one, and so on. */
 const FIRST_THEFT_SEED = 31;
@@ -48,7 +50,7 @@ slowDescribe('after a random walk, the remedies lead to one site that honours it
     const hasLoss = seed >= FIRST_LOSS_SEED;
     const hasFork = seed >= FIRST_FORK_SEED && !hasLoss;
     const hasTheft = seed >= FIRST_THEFT_SEED && seed < FIRST_FORK_SEED;
-    const stepCount = countSteps(seed);
+    const stepCount = Math.min(countSteps(seed), STEP_LIMIT);
     await openSite(venue, hasTheft || (hasFork && seed % 2 === 1) ? 5 : 3);
     await serveCustomers(venue, newRandom(), 0);
     await venue.backUp(venue.running[0]!);

@@ -12,6 +12,7 @@ import { Stranger } from './testing/stranger';
 
 const WRONG_CODE = '0000-0000-0000-0000';
 const GUESSERS = 20;
+const PAUSE_MS = 50;
 
 /** A site that more kiosks can join with a pairing code. Each kiosk that joins has its own home folder. */
 class PairedSite extends LiveSite {
@@ -57,7 +58,7 @@ class PairedSite extends LiveSite {
   }
 }
 
-it('paired kiosks sell together after their first inviter has died, and lock a thief out', async (context) => {
+it('paired kiosks sell together after their first inviter has died, lock a thief out, and are found by mDNS', async (context) => {
   const hosts = await openHosts(context, [1, 2, 3, 4, 5]);
   const site = await PairedSite.create({ kiosks: 1 });
   await site.placeOn(hosts);
@@ -69,27 +70,33 @@ it('paired kiosks sell together after their first inviter has died, and lock a t
     const { code, addresses } = await site.invite(inviter);
     expect(addresses).toEqual([`${hosts.address(inviter)}:7401`]);
     await site.join(kiosk, hosts.address(inviter), code);
-    await site.expectStatus(kiosk, { members: [1, 2, 3, 4, 5].slice(0, kiosk), role: expect.toBeOneOf(['leader', 'follower']) });
+    await site.expectStatus(kiosk, { members: [1, 2, 3, 4].slice(0, kiosk), role: expect.toBeOneOf(['leader', 'follower']) });
     await site.sellWithRetry(kiosk);
   };
   await join(2, 1);
   await join(3, 1);
   expect(await site.readJoinerAddresses(3)).toEqual([1, 2, 3].map((kiosk) => `${kiosk} ${hosts.address(kiosk)}:7401`));
-  await join(4, 1);
-  await join(5, 4);
+  await join(4, 3);
 
-  await site.killKiosks([1, 2, 3]);
-  await site.start(3);
-  for (const kiosk of [3, 4, 5]) await site.sellWithRetry(kiosk);
+  // Kiosks 2 and 4 have had different inviters.
+  await site.killKiosks([1, 2]);
+  await site.start(2);
+  for (const kiosk of [2, 3, 4]) await site.sellWithRetry(kiosk);
 
-  const theft = await site.askUntilOk(3, { op: 'stolen', kiosks: [1], id: 'theft' });
-  expect(theft).toMatchObject({ enrolled: [2, 4, 5] });
-  await site.expectStatus(3, { members: [2, 3, 4, 5] });
+  const theft = await site.askUntilOk(2, { op: 'stolen', kiosks: [1], id: 'theft' });
+  expect(theft).toMatchObject({ enrolled: [3, 4] });
+  await site.expectStatus(2, { members: [2, 3, 4] });
   await site.start(1);
   await expect.poll(async () => (await site.buy(1, 'thief')) as object).toMatchObject({ message: expect.stringContaining('stolen') });
   expect(await site.ask(1, { op: 'invite' })).toMatchObject({ ok: false });
-  for (const kiosk of [3, 4, 5]) await site.sellWithRetry(kiosk);
-  await site.checkLogs([3, 4, 5]);
+  for (const kiosk of [2, 3, 4]) await site.sellWithRetry(kiosk);
+  await site.checkLogs([2, 3, 4]);
+
+  const joiner = await bundleModule(path.join(import.meta.dirname, 'joiner.ts'), site.folder);
+  const { code } = await site.invite(3);
+  const script = `require(process.argv[1]).joinSite({ code: process.argv[2], address: null, name: null, expectedSite: null })
+    .then((result) => process.stdout.write(String(result.value?.kiosk ?? result.message)))`;
+  await expect.poll(() => execOutput(...hosts.on(5), process.execPath, '-e', script, joiner, code)).toBe('5');
 });
 
 it('a site on one machine takes a new kiosk despite crashes and a flood of guesses, and sells meanwhile', async () => {
@@ -125,11 +132,15 @@ it('a site on one machine takes a new kiosk despite crashes and a flood of guess
     for (; isFlooding; guessCount += 1) await stranger.prove(WRONG_CODE, port, host, `127.35.0.${index + 1}`).catch(() => undefined);
   });
   const args = await site
-    .whileSelling([1], async () => {
-      await expect.poll(() => guessCount).toBeGreaterThan(10 * GUESSERS);
-      await site.sellWithRetry(1);
-      return site.join(4, address, code);
-    })
+    .whileSelling(
+      [1],
+      async () => {
+        await expect.poll(() => guessCount).toBeGreaterThan(10 * GUESSERS);
+        await site.sellWithRetry(1);
+        return site.join(4, address, code);
+      },
+      PAUSE_MS,
+    )
     .finally(() => {
       isFlooding = false;
       return Promise.all(guessers);
@@ -166,17 +177,4 @@ it('a site on one machine takes a new kiosk despite crashes and a flood of guess
   await site.askUntilOk(4, { op: 'retire', kiosk: 1, id: 'retire' });
   await site.expectStatus(1, { role: 'removed' });
   expect(await joinInMemory(lastInvitation.code)).toMatchObject({ said: { code: 'join_code_used' } });
-});
-
-it('a machine finds the inviting kiosk by mDNS', async (context) => {
-  const hosts = await openHosts(context, [1, 2, 3]);
-  const site = await PairedSite.create({ kiosks: 2, members: 2 });
-  await site.placeOn(hosts);
-  const joiner = await bundleModule(path.join(import.meta.dirname, 'joiner.ts'), site.folder);
-  await site.startAll([1, 2]);
-  const { code } = await site.invite(2);
-  // A kiosk announces itself shortly after its start.
-  const script = `require(process.argv[1]).joinSite({ code: process.argv[2], address: null, name: null, expectedSite: null })
-    .then((result) => process.stdout.write(String(result.value?.kiosk ?? result.message)))`;
-  await expect.poll(() => execOutput(...hosts.on(3), process.execPath, '-e', script, joiner, code)).toBe('3');
 });

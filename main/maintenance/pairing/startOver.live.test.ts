@@ -4,6 +4,8 @@ import { expect, it } from 'vitest';
 import { LiveSite } from '../../../e2e/harness/liveSite';
 import type { BuyResponse } from '../../../shared/commands/sales/buy.format';
 import type { InvitationView, OpenInvitation } from '../../../shared/commands/site/invite';
+import { moreAtNight } from '../../../shared/testing/depth';
+import { nightlyIt } from '../../../shared/testing/slow';
 import { generateKeys } from '../../io/site/keys';
 import { readFences } from '../../io/storage';
 import { joinSite } from './joiner';
@@ -133,7 +135,7 @@ it('the site retires only the key that a machine proves, keeps its majority, and
   expect(await site.firstEvent(1)).toMatchObject({ sold: 1 });
 });
 
-it.each([false, true])('frozen tickets count as unsold only if no voter has lost its data (%s)', async (losesData) => {
+it.each(moreAtNight([true], [false]))('frozen tickets count as unsold only if no voter has lost its data (%s)', async (losesData) => {
   const site = await LiveSite.create({ events: ['match=200:1200'], kiosks: 3 });
   await site.editSite((file) => ({
     ...file,
@@ -166,7 +168,7 @@ it.each([false, true])('frozen tickets count as unsold only if no voter has lost
   expect((await site.status(1)).heldBack!.map(({ isHandedIn }) => isHandedIn === true)).toEqual([!losesData]);
 });
 
-it('after a recovery, a repaired machine hands in a called-off game, a new one with its sale, and a pay-out, once', async () => {
+nightlyIt('after a recovery, a repaired machine hands in a called-off game, a new one with its sale, and a pay-out, once', async () => {
   const site = await LiveSite.open({ kiosks: 3 });
   await site.runTextCommand(2, 'shift open 50 --id open');
   await site.waitUntilArchived(1, 'open');
