@@ -1,23 +1,24 @@
+import { findOwnCommand } from '../../scripts/setup/names.mjs';
+import { tempPath } from '../../shared/testing/folder';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { devDependencies, version } from '../../package.json';
 import { listen } from '../../scripts/setup/testing/campus';
-import { moreAtNight } from '../../shared/testing/depth';
+import { DEPTH, moreAtNight } from '../../shared/testing/depth';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { Hosts } from '../harness/hosts';
 import { type Command, execOutput, ROOT, TestProcess } from '../harness/process';
 import { TemporaryUser } from '../packages/user';
-import { copySources, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger } from './stranger';
+import { copySources, expectStory, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger } from './stranger';
 
-/** The npm package, as a new user installs it. Most of the time goes to npm, which installs all tools and builds for each Git URL. */
+/** The npm package, as a new user installs it. Most of the time goes to npm, so only the nightly run installs it more than once. */
 
 const INSTALL = { timeout: 1_200_000 };
-const STORY = /because there is no display\n.*sold tickets 1-3.*All five kiosks have the same log/s;
 const TARBALL = `quorum-kiosk-${version}.tgz`;
 
 skipAllBecause(whyNoStranger());
@@ -48,6 +49,13 @@ async function makeEmptyFolder(name: string): Promise<Place> {
   return { cwd: inHome(name) };
 }
 
+async function createClone(): Promise<void> {
+  await copySources(inHome('clone'));
+  await user.chown(inHome('clone'));
+  const commit = 'git init -q && git add -A && git -c user.name=test -c user.email=test@quorum-kiosk.invalid commit -qm Test';
+  await run(['sh', '-c', commit], { cwd: inHome('clone') });
+}
+
 beforeAll(async () => {
   if (whyNoStranger() !== null) return;
   user = await TemporaryUser.create();
@@ -56,13 +64,14 @@ beforeAll(async () => {
     PATH: `${path.dirname(process.execPath)}:/usr/bin:/usr/sbin`,
     npm_config_prefer_offline: 'true',
     npm_config_audit: 'false',
+    npm_config_update_notifier: 'false',
   };
   // The checkout is built, and other tests are using that build.
   await execOutput('npm', 'pack', ROOT, '--ignore-scripts', '--pack-destination', user.home);
-  await copySources(inHome('clone'));
   await user.chown(user.home);
-  const commit = 'git init -q && git add -A && git -c user.name=test -c user.email=test@quorum-kiosk.invalid commit -qm Test';
-  await run(['sh', '-c', commit], { cwd: inHome('clone') });
+  await run(['npm', 'install', '--global', '--prefix', inHome('global'), `./${TARBALL}`]);
+  if (DEPTH === 'nightly') await createClone();
+  await execOutput('chown', '-R', 'root:root', inHome('global'));
 }, INSTALL.timeout);
 afterAll(() => user?.remove(), REMOVAL_TIMEOUT_MS);
 
@@ -73,35 +82,48 @@ it('the tarball has no tests, sources or tools', async () => {
   expect(files.filter((file) => unwanted.test(file))).toEqual([]);
 });
 
-type Source = [name: string, getSpec: () => string];
-const TARBALL_SOURCE: Source = ['a tarball', () => `../${TARBALL}`];
-const GIT_SOURCE: Source = ['a Git URL', () => `git+file://${inHome('clone')}`];
-
-// An installation from a Git URL installs the build tools and builds the program, so only the nightly run tries that.
-it.each(moreAtNight([TARBALL_SOURCE], [GIT_SOURCE]))(
-  'npx plays the story from %s, and names the same command in its advice',
-  INSTALL,
-  async (name, getSpec) => {
-    const place = await makeEmptyFolder(`npx of ${name}`);
-    expect(await run(['npx', '--yes', getSpec()], place)).toMatch(STORY);
-    expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
-  },
-);
-
-it.each(moreAtNight([TARBALL_SOURCE], [GIT_SOURCE]))('npm install of %s gives the command', INSTALL, async (name, getSpec) => {
-  const place = await makeEmptyFolder(`project für Gäste of ${name}`);
-  await run(['npm', 'install', getSpec()], place);
-  expect(await run(['npx', '--no', 'quorum-kiosk'], place)).toMatch(STORY);
-  const help = await run([path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), '--help'], place);
-  expect(help).toMatch(/^Usage: npx quorum-kiosk /);
+/** Checks that the installed `command` has all of the operator's programs, and that their help calls it `name`. */
+async function expectPrograms(command: string, name: string, place?: Place): Promise<void> {
+  const help = await run([command, '--help'], place);
+  expect(help).toMatch(new RegExp(`^Usage: ${name} `));
   // The package's list of the operator's programs is written by hand.
   const programs = (await execOutput(process.execPath, path.join(ROOT, 'out/main/cli.js'), '--help')).match(/(?<=^ {2})(?!help)[a-z]+/gm)!;
   for (const program of programs) {
-    const text = await run([path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), program, '--help'], place);
-    expect(text).toContain(`Usage: npx quorum-kiosk ${program} `);
+    const text = await run([command, program, '--help'], place);
+    expect(text).toContain(`Usage: ${name} ${program} `);
     expect(text).not.toMatch(/npm (run|start)/);
     expect(help).toContain(program);
   }
+}
+
+it('the installed command plays the story, and has all programs', INSTALL, async () => {
+  const command = inHome('global/bin/quorum-kiosk');
+  await expectStory(user, [command], user.home, environment);
+  await expectPrograms(command, 'quorum-kiosk');
+});
+
+it('the advice names npx if npm has installed the package in a project, or for npx', async () => {
+  const root = tempPath('node_modules', 'quorum-kiosk');
+  await mkdir(tempPath('node_modules', '.bin'), { recursive: true });
+  expect(findOwnCommand(root)).toBe('npx quorum-kiosk');
+  await writeFile(tempPath('package.json'), JSON.stringify({ _npx: { packages: [`../${TARBALL}`] } }));
+  expect(findOwnCommand(root)).toBe(`npx ../${TARBALL}`);
+});
+
+type Source = [name: string, getSpec: () => string];
+const SOURCES = moreAtNight<Source>([], [['a tarball', () => `../${TARBALL}`], ['a Git URL', () => `git+file://${inHome('clone')}`]]);
+
+it.each(SOURCES)('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
+  const place = await makeEmptyFolder(`npx of ${name}`);
+  await expectStory(user, ['npx', '--yes', getSpec()], place.cwd!, environment);
+  expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
+});
+
+it.each(SOURCES)('npm install of %s gives the command', INSTALL, async (name, getSpec) => {
+  const place = await makeEmptyFolder(`project für Gäste of ${name}`);
+  await run(['npm', 'install', getSpec()], place);
+  await expectStory(user, ['npx', '--no', 'quorum-kiosk'], place.cwd!, environment);
+  await expectPrograms(path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), 'npx quorum-kiosk', place);
 });
 
 /** Offers an Electron to the package in `folder`, through a proxy in the user's npm settings. It is a script that runs this checkout's. */
@@ -123,8 +145,6 @@ it(
   'installed for all users, the tarball fetches Electron, and --join makes the machine a kiosk as with the .deb',
   INSTALL,
   async (context) => {
-    await run(['npm', 'install', '--global', '--prefix', inHome('global'), `./${TARBALL}`]);
-    await execOutput('chown', '-R', 'root:root', inHome('global'));
     const command = inHome('global/bin/quorum-kiosk');
     await run([command, 'setup'], { env: await offerElectron(inHome('global/lib/node_modules/quorum-kiosk')) });
     expect(existsSync(inHome(`.cache/quorum-kiosk/runtime-${devDependencies.electron}/dist/electron`))).toBe(true);

@@ -6,7 +6,7 @@ import { DEPTH } from '../../shared/testing/depth';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { TestProcess } from '../harness/process';
 import { TemporaryUser } from '../packages/user';
-import { copySources, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger } from './stranger';
+import { copySources, expectStory, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger } from './stranger';
 
 skipAllBecause(whyNoStranger());
 
@@ -25,17 +25,14 @@ it("the README's commands work from an archive, for a new user without a display
     LANG: 'de_DE.UTF-8',
     NODE_ENV: 'production',
   };
-  const npm = async (script: string) => {
-    const { status, stdout, stderr } = await new TestProcess(user.wrapCommand('npm', [script]), { cwd: folder, env }).finish();
-    expect(status, stdout + stderr).toBe(0);
-    expect(await user.processes()).toEqual([]);
-    return stderr + stdout;
-  };
 
-  expect(await npm('start')).toMatch(/because there is no display\n.*sold tickets 1-3.*All five kiosks have the same log/s);
+  await expectStory(user, ['npm', 'start'], folder, env);
   // `npm test -- all` has just run the same tests, so only the nightly run repeats them as this user.
   if (DEPTH === 'nightly') {
-    const report = await npm('test');
+    const { status, stdout, stderr } = await new TestProcess(user.wrapCommand('npm', ['test']), { cwd: folder, env }).finish();
+    const report = stderr + stdout;
+    expect(status, report).toBe(0);
+    expect(await user.processes()).toEqual([]);
     expect(report.trim().split('\n').length, report).toBeLessThanOrEqual(24);
     expect(report).toMatch(/== story: 1 passed.*left out, because there is no display\n.*\n\d{4} passed, 0 failed(?!, \d+ flaky)/s);
   }

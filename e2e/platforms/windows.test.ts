@@ -5,10 +5,13 @@ import { scripts } from '../../package.json';
 import { assignFreePorts } from '../../scripts/ports.mjs';
 import { ROOT } from '../../scripts/setup/paths.mjs';
 import { findTool, WINDOWS_NODE } from '../../scripts/setup/tools.mjs';
+import { moreAtNight } from '../../shared/testing/depth';
 import { skipAllBecause } from '../../shared/testing/skip';
+import { nightlyIt } from '../../shared/testing/slow';
 import { toWindowsPath, type WindowsProcess, Wine, whyNoWine } from './wine';
 
-const POLL_OPTIONS = { timeout: 60_000 };
+/** Under Wine on a busy machine, a program can take half a minute to start. */
+const POLL_OPTIONS = { timeout: 180_000, interval: 250 };
 
 skipAllBecause(whyNoWine());
 
@@ -29,8 +32,8 @@ async function waitForReady(kiosk: WindowsProcess): Promise<number> {
   return JSON.parse(/^ready (.*)/m.exec(kiosk.output())![1]!).pid;
 }
 
-it('npm start, npm test and npm run dist start in cmd.exe', async () => {
-  const runs = ['start', 'test', 'dist'].map((script) => ({ script, run: npm('run', script, '--', '--help') }));
+it('the npm scripts start in cmd.exe', async () => {
+  const runs = moreAtNight(['start'], ['test', 'dist']).map((script) => ({ script, run: npm('run', script, '--', '--help') }));
   // The exit status must get through cmd.exe, because the CI workflow depends on it.
   expect(await npm('test', '--', 'fast').exited).toEqual({ status: 2, output: expect.stringContaining('"fast" is not a runner') });
   for (const { script, run } of runs)
@@ -54,9 +57,10 @@ it("the installer's quorum-kiosk-tool passes its arguments on after --, and retu
   expect(result).toEqual({ status: 3, output: expect.stringContaining('["client","gate1:7402","a b"]') });
 });
 
-it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks and back up', { timeout: 300_000 }, async () => {
-  const siteFile = path.join(wine.folder, 'Süd', 'site.json');
-  const dataFolder = (id: number) => path.join(wine.folder, `kiosk ${id}`);
+/** Returns the means to run the kiosks of a site in a folder with this name. */
+function prepareSite(name: string) {
+  const siteFile = path.join(wine.folder, name, 'Süd', 'site.json');
+  const dataFolder = (id: number) => path.join(wine.folder, name, `kiosk ${id}`);
   const kioskArgs = (id: number) => [String(id), '--site', toWindowsPath(siteFile), '--data', toWindowsPath(dataFolder(id))];
   const processes = new Map<number, WindowsProcess>();
   const start = async (id: number, kiosk = node('out/main/cli.js', 'kiosk', ...kioskArgs(id))) => {
@@ -75,29 +79,64 @@ it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks a
   /** Repeats one request until the kiosks have a leader. */
   const expectSale = (id: number, tickets: number[]) =>
     expect.poll(() => request(id, 'buy', String(tickets.length), '--id', `sale-${tickets[0]}`), POLL_OPTIONS).toMatchObject({ tickets });
+  const create = async (...sizeArgs: string[]) => {
+    const args = [toWindowsPath(path.dirname(siteFile)), '--site', name, ...sizeArgs, '--event', 'match=100:1200'];
+    expect(await node('out/main/cli.js', 'site', 'create', ...args).exited).toMatchObject({ status: 0 });
+    await assignFreePorts(siteFile);
+  };
+  const copy = path.join(wine.folder, name, 'copy');
+  const saveCopy = (id: number) => cp(dataFolder(id), copy, { recursive: true, preserveTimestamps: true });
+  /** Also deletes the state that is kept outside the data folder. As on another machine, nothing then reveals that the copy is old. */
+  const putCopyBack = async (id: number) => {
+    await rm(dataFolder(id), { recursive: true });
+    await cp(copy, dataFolder(id), { recursive: true, preserveTimestamps: true });
+    const deleteState = "fs.rmSync(path.join(process.env.LOCALAPPDATA, 'quorum-kiosk'), { recursive: true })";
+    expect(await node('-e', deleteState).exited).toMatchObject({ status: 0 });
+  };
+  return { kioskArgs, processes, start, kill, request, expectSale, create, saveCopy, putCopyBack };
+}
 
-  const siteArgs = ['--site', 'wine', '--kiosks', '4', '--members', '3', '--event', 'match=100:1200'];
-  expect(await npm('run', 'site', '--', 'create', toWindowsPath(path.dirname(siteFile)), ...siteArgs).exited).toMatchObject({ status: 0 });
-  await assignFreePorts(siteFile);
+it('a kiosk on Windows sells, survives a kill, backs up, stops, and notices a copied folder', { timeout: 600_000 }, async () => {
+  const { kioskArgs, processes, start, kill, request, expectSale, create, saveCopy, putCopyBack } = prepareSite('single');
+  await create('--kiosks', '1');
+  await start(1);
+  await expectSale(1, [1]);
+  await kill(1);
+  await saveCopy(1);
+  await start(1);
+
+  const stick = path.join(wine.folder, 'USB stick');
+  await mkdir(stick);
+  expect(await request(1, 'backups', toWindowsPath(stick))).toMatchObject({ ok: true });
+  await expectSale(1, [2, 3]);
+  await expect.poll(processes.get(1)!.output, POLL_OPTIONS).toContain('made and verified the backup');
+  const upperCaseArgs = kioskArgs(1).map((word) => word.replace('kiosk 1', 'KIOSK 1'));
+  expect(await npm('run', 'client', '--', ...upperCaseArgs, 'stop').exited).toMatchObject({ status: 0 });
+  expect(await processes.get(1)!.exited).toMatchObject({ status: 0 });
+
+  await putCopyBack(1);
+  await start(1);
+  expect(processes.get(1)!.output()).toContain('The data were set aside');
+  await kill(1);
+});
+
+nightlyIt('kiosks on Windows sell together, heal one whose folder is a copy, and add kiosks', async () => {
+  const { kioskArgs, processes, start, kill, request, expectSale, create, saveCopy, putCopyBack } = prepareSite('several');
+  await create('--kiosks', '4', '--members', '3');
   await Promise.all([start(1, npm('run', 'kiosk', '--', ...kioskArgs(1), '--headless')), start(2), start(3)]);
   await expectSale(1, [1]);
   await expectSale(3, [2]);
 
   await kill(3);
   await expectSale(2, [3]);
-  const copy = path.join(wine.folder, 'copy');
-  await cp(dataFolder(3), copy, { recursive: true, preserveTimestamps: true });
+  await saveCopy(3);
   await start(3);
   await kill(2);
   await expectSale(3, [4, 5]);
 
-  // Restore kiosk 3 from the copy, so that both kiosks 2 and 3 lack the last sale. Also delete the state that is kept outside the data
-  // folder. As on another machine, nothing then reveals that the copy is old.
+  // Restore kiosk 3 from the copy, so that both kiosks 2 and 3 lack the last sale.
   await Promise.all([kill(1), kill(3)]);
-  await rm(dataFolder(3), { recursive: true });
-  await cp(copy, dataFolder(3), { recursive: true, preserveTimestamps: true });
-  const deleteState = "fs.rmSync(path.join(process.env.LOCALAPPDATA, 'quorum-kiosk'), { recursive: true })";
-  expect(await node('-e', deleteState).exited).toMatchObject({ status: 0 });
+  await putCopyBack(3);
   await Promise.all([start(2), start(3)]);
   expect(await request(2, 'buy', '2')).toMatchObject({ ok: false, reason: 'no_majority' });
   expect(processes.get(3)!.output()).toContain('The data were set aside');
@@ -108,16 +147,10 @@ it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks a
   expect(await request(1, 'add_kiosk', '4')).toMatchObject({ ok: true });
   await expectSale(4, [7]);
 
-  // A new machine joins with a code, while kiosk 1 makes a backup.
-  const [codeFile, stick] = [path.join(wine.folder, 'code.txt'), path.join(wine.folder, 'USB stick')];
-  await mkdir(stick);
-  const [{ code, addresses }] = await Promise.all([request(1, 'invite'), request(1, 'backups', toWindowsPath(stick))]);
+  // A new machine joins with a code.
+  const codeFile = path.join(wine.folder, 'code.txt');
+  const { code, addresses } = await request(1, 'invite');
   await writeFile(codeFile, `${code}\r\n`);
   await start(5, node('out/main/cli.js', 'kiosk', '--join', addresses[0], '--code-file', toWindowsPath(codeFile)));
-  await expect.poll(() => request(1, 'backups'), POLL_OPTIONS).toMatchObject({ lastGoodAt: expect.any(Number), error: null });
   await expect.poll(() => request(3, 'show'), POLL_OPTIONS).toMatchObject({ confirmed: true, state: { members: [1, 2, 3, 4, 5] } });
-
-  const upperCaseArgs = kioskArgs(4).map((word) => word.replace('kiosk 4', 'KIOSK 4'));
-  expect(await npm('run', 'client', '--', ...upperCaseArgs, 'stop').exited).toMatchObject({ status: 0 });
-  expect(await processes.get(4)!.exited).toMatchObject({ status: 0 });
 });
