@@ -1,5 +1,3 @@
-import { findOwnCommand } from '../../scripts/setup/names.mjs';
-import { tempPath } from '../../shared/testing/folder';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -8,8 +6,10 @@ import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { devDependencies, version } from '../../package.json';
+import { findOwnCommand } from '../../scripts/setup/names.mjs';
 import { listen } from '../../scripts/setup/testing/campus';
 import { DEPTH, moreAtNight } from '../../shared/testing/depth';
+import { tempPath } from '../../shared/testing/folder';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { Hosts } from '../harness/hosts';
 import { type Command, execOutput, ROOT, TestProcess } from '../harness/process';
@@ -111,7 +111,13 @@ it('the advice names npx if npm has installed the package in a project, or for n
 });
 
 type Source = [name: string, getSpec: () => string];
-const SOURCES = moreAtNight<Source>([], [['a tarball', () => `../${TARBALL}`], ['a Git URL', () => `git+file://${inHome('clone')}`]]);
+const SOURCES = moreAtNight<Source>(
+  [],
+  [
+    ['a tarball', () => `../${TARBALL}`],
+    ['a Git URL', () => `git+file://${inHome('clone')}`],
+  ],
+);
 
 it.each(SOURCES)('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
   const place = await makeEmptyFolder(`npx of ${name}`);
@@ -128,7 +134,9 @@ it.each(SOURCES)('npm install of %s gives the command', INSTALL, async (name, ge
 
 /** Offers an Electron to the package in `folder`, through a proxy in the user's npm settings. It is a script that runs this checkout's. */
 async function offerElectron(folder: string): Promise<NodeJS.ProcessEnv> {
-  await execOutput('cp', '-a', path.join(ROOT, 'node_modules/electron/dist'), inHome('electron'));
+  const folders = [path.join(ROOT, 'node_modules/electron/dist'), inHome('electron')];
+  // Links spare the disk a copy, which can hold up the writes of other tests.
+  await execOutput('cp', '-alT', ...folders).catch(() => execOutput('cp', '-aT', '--remove-destination', ...folders));
   const script = strToU8(`#!/bin/sh\nexec ${inHome('electron/electron')} "$@"\n`);
   const zip = zipSync({ electron: [script, { os: 3, attrs: 0o100755 << 16 }], version: strToU8(devDependencies.electron) });
   const checksumsFile = path.join(folder, 'out/main/electron-checksums.json');

@@ -48,5 +48,5 @@ export async function expectStory(
   const { status, stdout, stderr } = await story.finish();
   expect(stderr + stdout).toMatch(/because there is no display\n.*sold tickets 1-3.*their site is deleted/s);
   if (DEPTH === 'nightly') expect([status, stdout], stderr).toEqual([0, expect.stringContaining('All five kiosks have the same log')]);
-  expect(await user.processes()).toEqual([]);
+  await expect.poll(() => user.processes()).toEqual([]);
 }

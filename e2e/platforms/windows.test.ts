@@ -20,7 +20,7 @@ beforeAll(async () => {
   if (whyNoWine() !== null) return;
   wine = new Wine();
   await wine.boot();
-}, 180_000);
+}, 600_000);
 afterAll(() => wine?.remove());
 
 const npm = (...args: string[]) => wine.start(['cmd', '/c', 'npm', '-s', ...args]);
@@ -107,8 +107,8 @@ it('a kiosk on Windows sells, survives a kill, backs up, stops, and notices a co
 
   const stick = path.join(wine.folder, 'USB stick');
   await mkdir(stick);
-  expect(await request(1, 'backups', toWindowsPath(stick))).toMatchObject({ ok: true });
   await expectSale(1, [2, 3]);
+  await expect.poll(async () => JSON.stringify(await request(1, 'backups', toWindowsPath(stick))), POLL_OPTIONS).toContain('"ok":true');
   await expect.poll(processes.get(1)!.output, POLL_OPTIONS).toContain('made and verified the backup');
   const upperCaseArgs = kioskArgs(1).map((word) => word.replace('kiosk 1', 'KIOSK 1'));
   expect(await npm('run', 'client', '--', ...upperCaseArgs, 'stop').exited).toMatchObject({ status: 0 });

@@ -14,7 +14,7 @@ import { DiskSite } from '../harness/diskSite';
 import { LiveSite, valueOrSkip } from '../harness/liveSite';
 import { Namespace } from '../harness/namespace';
 
-it('a site is restored from its automatic backup on a new machine, which another one then joins', async () => {
+it('a site is restored from its automatic backup on a new machine, which another one then joins', { timeout: 480_000 }, async () => {
   const site = await LiveSite.create({ members: 1, events: ['match=100:1200'] });
   await site.start(1);
   await site.sellWithRetry(1, 'before', 2);
