@@ -8,6 +8,9 @@ import { DEPTH } from './shared/testing/depth';
 /** A current Chromium that shows the pages if Electron is the old fallback runtime. `npm test`, and exploit, package and @electron tests, don't use it. */
 const chromium: string | null = isFallbackRuntime() && DEPTH !== 'quick' ? findChromium() : null;
 
+/** Like the app, it draws without a GPU. A test's page does not live long enough to repay V8's optimising compilers. */
+const CHROMIUM_SWITCHES = ['--disable-gpu', '--js-flags=--no-turbofan --no-maglev'];
+
 // Keep the tests away from this machine's print server. A test that needs a printer starts its own.
 delete process.env.CUPS_SERVER;
 
@@ -50,7 +53,7 @@ export default defineConfig({
       : [
           {
             name: 'chromium',
-            use: { launchOptions: { executablePath: chromium } },
+            use: { launchOptions: { executablePath: chromium, args: CHROMIUM_SWITCHES } },
             grepInvert: /@electron/,
             testIgnore: ['exploits/**', 'packages/**'],
           },

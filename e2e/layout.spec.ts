@@ -8,7 +8,7 @@ import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
 import { goToScreen, openSoloKiosk, resize, SCREEN_NAMES, selectedPrice, setUpManager } from './helpers/clerk';
 import { findCoveredTexts } from './helpers/covered';
-import { expectCleanLayout, expectUncoveredInDemo, VIEWPORT_SIZES } from './helpers/looks';
+import { expectCleanLayout, expectUncoveredInDemo, findViolations, VIEWPORT_SIZES } from './helpers/looks';
 import { expectReadable, findReadingProblems } from './helpers/reading';
 import { createCampus, generateVenue, type Venue } from './helpers/venues';
 
@@ -129,7 +129,8 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
   for (const language of LANGUAGES)
     test(
       `every screen can be read and used at every size, with ${venueName}, in ${language}`,
-      (createVenue === createCampus) === (language === 'en') ? {} : NIGHTLY,
+      // The longest names in the longest language are the hardest case. screens.spec.ts reads every screen with the real season.
+      createVenue !== createCampus && language === 'de' ? {} : NIGHTLY,
       async ({ soloSite }, info) => {
         const { app, page } = await openVenue(soloSite, createVenue(), createVenue === createCampus && language === 'de' ? SWISS : {});
         await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -138,8 +139,7 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
         await expect(page.locator('html')).toHaveAttribute('lang', language);
         for await (const screen of visitScreens(page)) {
           await expectUncoveredInDemo(page, screen);
-          // `.ci/run` shares the sizes between the two venues.
-          for (const [width, height] of sample(createVenue === createCampus ? VIEWPORT_SIZES.toReversed() : VIEWPORT_SIZES, { all: 2 })) {
+          for (const [width, height] of sample(VIEWPORT_SIZES, { all: 2 })) {
             const name = `${screen}, ${width}x${height}`;
             const errorCount = info.errors.length;
             await resize(app, page, width, height);
@@ -211,4 +211,15 @@ test('the check finds covered and sliced text, broken words, cut figures, a cont
     'two choices read "State"',
     '"Name" is out of reach',
   ]);
+
+  // This grey is dark enough for any text but an amount.
+  await page.locator('dialog').evaluate((dialog) => {
+    dialog.innerHTML = '<p>Total</p><p class="row-amount"><span>$20.00</span></p>';
+    for (const line of dialog.querySelectorAll('p'))
+      Object.assign(line.style, { color: '#666', background: '#fff', font: '14px sans-serif' });
+  });
+  for (const rule of [undefined, 'color-contrast'])
+    expect((await findViolations(page, rule)).filter((found) => found.includes('contrast'))).toEqual([
+      'color-contrast-enhanced: <span>$20.00</span>',
+    ]);
 });

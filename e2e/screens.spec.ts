@@ -18,11 +18,12 @@ import {
   sell,
   setUpManager,
 } from './helpers/clerk';
-import { auditScreen, THEMES } from './helpers/looks';
+import { auditScreen } from './helpers/looks';
+import { expectReadable } from './helpers/reading';
 import { keyboard, tap } from './helpers/touch';
 import { createCampus, type Venue } from './helpers/venues';
 
-// Checks every screen in all themes with axe's rules. layout.spec.ts has the sizes and languages.
+// Checks every screen with a real season, and with axe's rules. layout.spec.ts has the sizes and languages.
 
 test.use({ site: SEASON_ARGS });
 
@@ -117,7 +118,7 @@ async function* visitScenes(page: Page, { events }: Venue, codes: readonly strin
   yield 'shift';
 }
 
-officeTest('axe finds nothing on any screen of an office, in three themes', async ({ office }, info) => {
+officeTest('axe finds nothing on any screen of an office', async ({ office }, info) => {
   const campus = createCampus();
   // In the pictures it is afternoon, whenever they are taken, and games begin on the hour or half hour.
   const hoursBehind = ((new Date().getUTCHours() + 21) % 24) - 12;
@@ -131,7 +132,10 @@ officeTest('axe finds nothing on any screen of an office, in three themes', asyn
   const { page } = await (IS_TAKING_PICTURES ? office.openSite(1) : openSoloKiosk(office));
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const codes = await fillWithSales(office, page, campus);
-  for await (const name of visitScreens(page)) await auditScreen(page, name, THEMES);
+  for await (const name of visitScreens(page)) {
+    await auditScreen(page, name);
+    await expectReadable(page, name);
+  }
   if (!IS_TAKING_PICTURES) return;
   for await (const name of visitScenes(page, campus, codes)) {
     // A new button looks disabled for a moment.

@@ -42,7 +42,8 @@ async function showInChromium(electronPage: Page, options: LaunchOptions): Promi
   await electronPage.waitForURL((url) => [PAGE_URL, ASSISTANT_URL].includes(url.href));
   const address = electronPage.url();
   browser ??= chromium.launch(options);
-  const context = await (await browser).newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
+  // A spinner would be drawn sixty times a second, for as long as a test waits for a stalled kiosk.
+  const context = await (await browser).newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-US', reducedMotion: 'reduce' });
   electronPage.once('close', () => void context.close());
   const page = await context.newPage();
   await page.route(`${ORIGIN}/**`, async (route) => {

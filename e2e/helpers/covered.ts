@@ -40,7 +40,7 @@ export function findCoveredTexts(): string[] {
       const { backgroundColor, backgroundImage } = getComputedStyle(element);
       return element.matches('img, svg, canvas') || backgroundImage !== 'none' || backgroundColor !== 'rgba(0, 0, 0, 0)';
     })
-    .map((element) => ({ element, box: element.getBoundingClientRect() }));
+    .map((element) => ({ element, box: element.getBoundingClientRect().toJSON() as Box }));
   /** Whether the cover is a sticky bar, from under which the text can be scrolled. */
   const isSticky = (cover: Element, text: Element): boolean =>
     !cover.contains(text) && (getComputedStyle(cover).position === 'sticky' || isSticky(cover.parentElement!, text));

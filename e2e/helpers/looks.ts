@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { DEPTH, moreAtNight } from '../../shared/testing/depth';
-import { expectUncovered } from './covered';
+import { expectUncovered, findCoveredTexts } from './covered';
 
 /** Checks that apply to every screen and dialog: axe's accessibility rules, contrast in each theme, and the size and spacing of buttons. */
 
@@ -39,6 +41,9 @@ export const TARGET_SIZE_PX = 56;
 export const TARGET_GAP_PX = 8;
 /** Selects the amounts that a clerk reads out to a customer. They must meet a stricter contrast rule. */
 const AMOUNT_SELECTOR = '.checkout-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .row-amount';
+const AMOUNT_RULE = 'color-contrast-enhanced';
+/** The minified build of the axe that AxeBuilder comes with. Every page has to parse it anew. */
+const AXE_FILE = createRequire(import.meta.resolve('@axe-core/playwright')).resolve('axe-core/axe.min.js');
 
 /**
  * Applies `expectCleanLayout` and `checkThemes`. After a finding, at night and with QK_PICTURES, it also saves a picture of the page as
@@ -67,7 +72,6 @@ export async function checkThemes(page: Page, name: string, themes = pickThemes(
     await applyTheme(page, theme);
     await expectAccessible(page, `${name}, ${theme}`, theme === themes[0] ? undefined : 'color-contrast');
     if (theme === 'contrast') expect.soft(await page.evaluate(findMisstyledButtons), `disabled buttons of ${name}`).toEqual([]);
-    await expectAccessible(page, `amounts of ${name}, ${theme}`, 'color-contrast-enhanced', AMOUNT_SELECTOR);
   }
   await applyTheme(page, originalTheme);
 }
@@ -90,10 +94,14 @@ async function applyTheme(page: Page, theme: string): Promise<void> {
 
 /** Checks that nothing is cut off or covered, that no texts touch, and that touch targets are large enough and far enough apart. */
 export async function expectCleanLayout(page: Page, name: string): Promise<void> {
-  expect.soft(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
-  expect.soft(await page.evaluate(findCrowding, { target: TARGET_SIZE_PX, minGap: TARGET_GAP_PX }), name).toEqual([]);
-  expect.soft(await page.evaluate(findTouchingTexts), name).toEqual([]);
-  await expectUncovered(page, name);
+  // These are sent together, so that the page runs them in one go.
+  const [fits, ...problems] = await Promise.all([
+    page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth),
+    page.evaluate(findCrowding, { target: TARGET_SIZE_PX, minGap: TARGET_GAP_PX }),
+    page.evaluate(findTouchingTexts),
+    page.evaluate(findCoveredTexts),
+  ]);
+  expect.soft([...(fits ? [] : ['the page is wider than its window']), ...problems.flat()], name).toEqual([]);
 }
 
 /** Checks that no text is covered in the demo's windows. They are meant for a mouse. The page is left at another size. */
@@ -108,23 +116,33 @@ export async function expectUncoveredInDemo(page: Page, name: string): Promise<v
 
 /**
  * Checks that axe finds nothing. The test continues after a finding, so that all screens are checked.
- * @param rule the only rule to apply; by default, all of axe's standard rules
- * @param selector the elements to check, if there are any; by default, the whole page
+ * @param rule see `findViolations`
  */
-export async function expectAccessible(page: Page, name: string, rule?: string, selector?: string): Promise<void> {
+export async function expectAccessible(page: Page, name: string, rule?: string): Promise<void> {
+  expect.soft(await findViolations(page, rule), name).toEqual([]);
+}
+
+/**
+ * Runs axe, always with the stricter contrast rule for amounts. That is done in the same run, because each run measures the whole page.
+ * @param rule the only other rule to apply; by default, all of axe's standard rules
+ */
+export async function findViolations(page: Page, rule?: string): Promise<string[]> {
   // Use AxeBuilder only to load axe. AxeBuilder's own analysis is slow, because it copies every passing element out of the page. Legacy
   // mode keeps AxeBuilder from opening a second page, which Electron does not allow.
-  if (!(await page.evaluate(() => 'axe' in window))) await new AxeBuilder({ page }).setLegacyMode().withRules('html-has-lang').analyze();
-  const findings = await page.evaluate(
-    async ([rule, selector]) => {
-      if (selector !== undefined && document.querySelector(selector) === null) return [];
-      const { axe } = window as unknown as { axe: { run(context: unknown, options: object): ReturnType<AxeBuilder['analyze']> } };
-      const { violations } = await axe.run(selector ?? document, { resultTypes: ['violations'], runOnly: rule && [rule] });
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await new AxeBuilder({ page, axeSource: readFileSync(AXE_FILE, 'utf8') }).setLegacyMode().withRules('html-has-lang').analyze();
+  return page.evaluate(
+    async ({ rule, amountRule, amounts }) => {
+      const { axe } = window as unknown as {
+        axe: { configure(spec: object): void; run(context: unknown, options: object): ReturnType<AxeBuilder['analyze']> };
+      };
+      const selector = amounts.split(', ').flatMap((amount) => [amount, `${amount} *`]);
+      axe.configure({ rules: [{ id: amountRule, enabled: true, selector: selector.join() }] });
+      const { violations } = await axe.run(document, { resultTypes: ['violations'], runOnly: rule && [rule, amountRule] });
       return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
     },
-    [rule, selector],
+    { rule, amountRule: AMOUNT_RULE, amounts: AMOUNT_SELECTOR },
   );
-  expect.soft(findings, name).toEqual([]);
 }
 
 /** Finds touch targets that are too small or too close, and cut-off text. Ignores anything behind a dialog. Runs in the page. */
