@@ -19,6 +19,10 @@ import { checkThemes, expectCleanLayout } from './helpers/looks';
 /** Runs the real `npm start`, as a first-time visitor would. */
 
 const ELECTRON_ONLY = onlyInElectron('it is about the windows of npm start');
+const NIGHTLY_IN_ELECTRON = { ...ELECTRON_ONLY, tag: [ELECTRON_ONLY.tag, NIGHTLY.tag] };
+
+/** How long a check waits before `letLead` looks at the leader again. */
+const RETRY_MS = 5_000;
 
 /** A script that is preloaded into the start script. It gives each window a debugging port, through which the test controls it. */
 const PRELOAD_SCRIPT = `const processes = require('node:child_process');
@@ -51,13 +55,20 @@ const test = base.extend<{ desktop: string; startArgs: string[]; terminal: { tex
     const ended = once(startProcess, 'exit');
     await use(async (kiosk) => {
       let page!: Page;
+      // After a restart the file has the old port at first. A window also has a hidden page for printing.
       await expect(async () => {
         const [port] = (await readFile(path.join(site, `kiosk-${kiosk}/window/DevToolsActivePort`), 'utf8')).split('\n');
         const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`);
-        page = browser.contexts()[0]!.pages()[0]!;
-        await expect(demoButton(page, 'Buy')).toBeVisible();
-        await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
-      }).toPass({ timeout: START_TIMEOUT_MS });
+        const findPage = () =>
+          browser
+            .contexts()[0]!
+            .pages()
+            .find((other) => /^(app|http):/.test(other.url()));
+        await expect.poll(findPage).toBeDefined();
+        page = findPage()!;
+      }).toPass({ timeout: 2 * START_TIMEOUT_MS });
+      await expect(demoButton(page, 'Buy')).toBeVisible();
+      await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
       return page;
     });
     startProcess.kill('SIGTERM');
@@ -136,13 +147,28 @@ async function expectTiled(pages: readonly Page[], width: number, height: number
   }
 }
 
+/** Hands the lead to a kiosk until `page` knows that it leads and `check` passes. On a busy machine, an election may come at any time. */
+function letLead(page: Page, kiosk: number, check?: () => Promise<void>): Promise<void> {
+  return expect(async () => {
+    if ((await call(page, 'view')).leader !== kiosk) await execute(page, { op: 'change', change: 'leader', kiosk });
+    expect((await call(page, 'view')).leader).toBe(kiosk);
+    await check?.();
+  }).toPass({ timeout: START_TIMEOUT_MS });
+}
+
+/** Waits for the demo's guest list. The start script adds it after its own hand-over of the lead, which might undo that of a test. */
+function waitForSetUp(page: Page): Promise<void> {
+  return expect.poll(async () => (await call(page, 'view')).lists).not.toEqual([]);
+}
+
 test(
-  'a visitor buys, prints, shows, crashes and unplugs the leader, and grows to five, as the terminal says',
+  'a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, as the terminal says',
   ELECTRON_ONLY,
   async ({ windowOf, terminal }) => {
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, logPage, kiosksPage] = pages;
-    await expect.poll(() => terminal.text).toContain('Ctrl-C');
+    // These are the last words of the welcome. The note on a slow start, which comes before it, also mentions Ctrl-C.
+    await expect.poll(() => terminal.text).toContain('Ctrl-C stops them all');
     const rows = [...terminal.text.matchAll(/^ {2}(\w+(?: \w+)?) {2,}(?!npm| )(.*)$/gm)].map(([, name, text]) => ({
       name: name!,
       text: text!,
@@ -156,12 +182,12 @@ test(
     await goToScreen(kiosksPage, 'Kiosks');
     await expectTiled(pages, 1366, 768, 0.81);
     const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
-    // If kiosk 1 wins the first election, the start script hands the lead to kiosk 3. That must not come after this hand-over.
-    await expect(kiosksPage.getByTestId('majority-bar')).toContainText(/[23] leads/);
-    await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
-    await expect(activity).toContainText('Kiosk 2 leads');
-    // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
-    await expect(logPage.locator('.log-leader').first()).toHaveText(/^Kiosk 2 leads, in ballot \d+\.1\.2$/);
+    await waitForSetUp(logPage);
+    await letLead(logPage, 2, async () => {
+      await expect(activity).toContainText('Kiosk 2 leads', { timeout: RETRY_MS });
+      // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
+      await expect(logPage.locator('.log-leader').first()).toHaveText(/^Kiosk 2 leads, in ballot \d+\.1\.2$/, { timeout: RETRY_MS });
+    });
     await expect(logPage.locator('.log-rows')).toContainText('housekeeping');
     await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo|Guest list/);
 
@@ -189,11 +215,11 @@ test(
     await expect(logPage.getByRole('region', { name: 'Guide' }).locator('[data-done=true]')).toHaveCount(1);
     await buttonThat('kills the kiosk', logPage).click();
     await checkThemes(logPage, 'crash');
-    // A stall may have changed the leader since the hand-over. Crashing a follower would not cause an election.
-    if ((await call(logPage, 'view')).leader !== 2) await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
-    await expect(kiosksPage.getByTestId('majority-bar')).toContainText('2 leads');
+    await letLead(logPage, 2);
     await confirmCrash(logPage);
-    await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
+    await expect(activity).toContainText('Lost contact with kiosk 2');
+    await expect(activity).toContainText(/Kiosk [13] leads/);
+    await expect(buyPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[13] leads/);
     await buttonThat('or else one ticket', buyPage).dblclick();
     await expect(resultPanel(buyPage)).toContainText('Ticket 3');
     await clickBesidePrintDialog(buyPage, 'Watch');
@@ -204,53 +230,20 @@ test(
     await expect(restartedPage.locator('.log-state')).toContainText('97 of 100 left');
     const windows = [buyPage, restartedPage, kiosksPage];
 
-    for (const kiosk of [4, 5]) {
-      await buttonThat('starts the next kiosk', kiosksPage).dblclick();
-      await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
-      windows.push(await windowOf(kiosk));
-    }
-    await expectTiled(windows, 1366, 768, 0.81);
-    await demoButton(kiosksPage, 'Show').click();
-    await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
-    await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
-    await checkThemes(kiosksPage, 'the log in a half window');
-    await demoButton(kiosksPage, 'Add kiosk').click();
-    await expect(kiosksPage.getByTestId('toast')).toContainText('All kiosks');
-    const fifthPage = windows[4]!;
-    await sell(fifthPage, 1);
-    await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
-    // A dialog with entries stays open.
-    await printDialog(fifthPage).locator('.preview').click();
-    await demoButton(fifthPage, 'Show').click({ force: true });
-    await fifthPage.getByRole('button', { name: 'Later' }).click();
-
-    await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
+    await letLead(buyPage, 1);
     await buttonThat('makes a partition', buyPage).click();
-    await expect(restartedPage.getByTestId('majority-bar')).toContainText(/4 of 5.*[2-5] leads/);
+    await expect(restartedPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
     await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
     await demoButton(buyPage, 'Buy').click();
     await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
     await expect(resultPanel(buyPage)).not.toContainText('Sold');
-    await expectUncovered(buyPage, 'a refusal in a half window');
+    await expectUncovered(buyPage, 'a refusal');
     await nextEvent.click();
     await demoButton(buyPage, 'Buy').click();
     await expect(resultPanel(buyPage)).toContainText('not yet reported');
     await clickBesidePrintDialog(buyPage, 'Crash');
     await expect(dialog).toContainText('it will be plugged in again');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
-    // Only a kiosk that has crashed can be started, whichever side of the pulled cable a window is on.
-    await demoButton(buyPage, 'Add kiosk').click();
-    await fifthPage.evaluate(() => void window.kiosk.call('execute', { op: 'exit' }));
-    for (const page of [buyPage, kiosksPage]) {
-      await expect(page.getByRole('button', { name: 'Start kiosk 5' })).toBeVisible();
-      await expect(page.getByRole('button', { name: /^Start kiosk/ })).toHaveCount(1);
-    }
-    // The toast must not cover the demo's buttons.
-    await demoButton(buyPage, 'Restart').click();
-    await expect(buyPage.getByTestId('toast')).toHaveText('Starting kiosk 5.');
-    const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
-    expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
-    await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
     await follow(findRow('makes a partition').text, buyPage, windows);
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d-]+ reported/ })).toBeVisible();
     await goToScreen(restartedPage, 'Gate');
@@ -261,8 +254,56 @@ test(
     await restartedPage.locator('.gate-code input').fill(DEMO_LIST.code);
     await restartedPage.keyboard.press('Enter');
     await expect(restartedPage.getByTestId('verdict')).toHaveAttribute('data-tone', 'good');
+
+    await buttonThat('starts the next kiosk', kiosksPage).dblclick();
+    await expect(kiosksPage.getByTestId('change-result')).toContainText('Kiosk 4 has a vote', { timeout: 2 * START_TIMEOUT_MS });
   },
 );
+
+test('five windows share the screen, and a crashed kiosk is started from any of them', NIGHTLY_IN_ELECTRON, async ({ windowOf }) => {
+  const windows = await Promise.all([1, 2, 3].map(windowOf));
+  const [buyPage, , kiosksPage] = windows as [Page, Page, Page];
+  await waitForSetUp(buyPage);
+  await goToScreen(kiosksPage, 'Kiosks');
+  for (const kiosk of [4, 5]) {
+    await demoButton(kiosksPage, 'Add kiosk').dblclick();
+    await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
+    windows.push(await windowOf(kiosk));
+  }
+  await expectTiled(windows, 1366, 768, 0.81);
+  await demoButton(kiosksPage, 'Show').click();
+  await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
+  await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
+  await checkThemes(kiosksPage, 'the log in a half window');
+  await demoButton(kiosksPage, 'Add kiosk').click();
+  await expect(kiosksPage.getByTestId('toast')).toContainText('All kiosks');
+  const fifthPage = windows[4]!;
+  await sell(fifthPage, 1);
+  await expect(resultPanel(fifthPage)).toContainText('Ticket 1');
+  // A dialog with entries stays open.
+  await printDialog(fifthPage).locator('.preview').click();
+  await demoButton(fifthPage, 'Show').click({ force: true });
+  await fifthPage.getByRole('button', { name: 'Later' }).click();
+
+  await demoButton(buyPage, 'Unplug').click();
+  await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
+  await demoButton(buyPage, 'Buy').click();
+  await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
+  await expectUncovered(buyPage, 'a refusal in a half window');
+  // Only a kiosk that has crashed can be started, whichever side of the pulled cable a window is on.
+  await demoButton(buyPage, 'Add kiosk').click();
+  await fifthPage.evaluate(() => void window.kiosk.call('execute', { op: 'exit' }));
+  for (const page of [buyPage, kiosksPage]) {
+    await expect(page.getByRole('button', { name: 'Start kiosk 5' })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Start kiosk/ })).toHaveCount(1);
+  }
+  // The toast must not cover the demo's buttons.
+  await demoButton(buyPage, 'Restart').click();
+  await expect(buyPage.getByTestId('toast')).toHaveText('Starting kiosk 5.');
+  const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
+  expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
+  await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
+});
 
 async function expectLargeDiagram(page: Page): Promise<void> {
   expect(await page.locator('.diagram').evaluate((diagram) => diagram.clientHeight / innerHeight)).toBeGreaterThan(0.5);
@@ -279,7 +320,7 @@ function confirmCrash(page: Page): Promise<void> {
 
 test(
   'the guide leads through the story, and the diagram has what the other kiosks received',
-  { ...ELECTRON_ONLY, tag: [ELECTRON_ONLY.tag, NIGHTLY.tag] },
+  NIGHTLY_IN_ELECTRON,
   async ({ windowOf }, info) => {
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, page, leaderPage] = pages;
@@ -298,14 +339,8 @@ test(
       }).toPass({ timeout: START_TIMEOUT_MS });
     const animation = new Animation();
     await expectTiled(pages, 1366, 768, 0.81);
-    // Kiosk 3 leads first. If it was slow to start, it may be kiosk 2, which shows the protocol too.
-    await expect(page.getByTestId('majority-bar')).toContainText(/[23] leads/);
-    const letThreeLead = () =>
-      expect(async () => {
-        if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
-        expect((await call(leaderPage, 'view')).leader).toBe(3);
-      }).toPass({ timeout: START_TIMEOUT_MS });
-    await letThreeLead();
+    await waitForSetUp(page);
+    await letLead(leaderPage, 3);
     await expectTicks(0);
     for (const watcher of [page, leaderPage]) {
       await expectLargeDiagram(watcher);
@@ -318,7 +353,7 @@ test(
     await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
     // On a busy machine, the checks above may have caused an election.
-    await letThreeLead();
+    await letLead(leaderPage, 3);
     await followGuide('It sells a ticket', page, pages);
     await expectTicks(1);
     await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
