@@ -14,15 +14,12 @@ import {
   chooseWholeRefund,
   clerkChip,
   goToScreen,
-  openShift,
-  openSoloKiosk,
   putInCart,
   resultPanel,
   selectSale,
   sell,
   setUpManager,
   signIn,
-  signOut,
   typeAmount,
 } from './helpers/clerk';
 import { openFlow } from './helpers/flows';
@@ -31,7 +28,7 @@ import { pressInRow } from './helpers/manage';
 
 /**
  * Pauses the majority of kiosks during each action that the screens offer. The action must take effect exactly once, and the screen must
- * show its outcome without another tap.
+ * show its outcome without another tap. The screens all send their actions in the same way, so only the nightly run takes each of them.
  */
 
 const INVALID_CODE = 'not a ticket';
@@ -135,7 +132,7 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
   return button(page, 'Refund the sale');
 }
 
-test('the actions of the counter and the gate', async ({ cluster }) => {
+test('the actions of the counter and the gate', NIGHTLY, async ({ cluster }) => {
   // Each of the many steps waits for a stall to be noticed, and for an election.
   test.slow();
   const { page } = await cluster.openSite(1);
@@ -337,13 +334,18 @@ test('the actions of a manager', NIGHTLY, async ({ cluster }) => {
   await tapDuringStall(cluster, button(page, 'Withdraw'), text('Withdrawn. Nothing changes for kiosk 5'), text('Withdrawing'));
 });
 
-test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }) => {
+test('a double tap in a stall counts once, and an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({
+  cluster,
+}) => {
   let { page } = await cluster.openSite(1);
   await setUpManager(page, 'Maria', '4711');
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
-  await signOut(page, 'Maria');
-  await signIn(page, 'Ann', '1111');
-  await openShift(page, 20_000);
+  await call(page, 'signOut');
+  await call(page, 'signIn', { clerk: 'ann', pin: '1111' });
+  await goToScreen(page, 'Shift');
+  await button(page, 'Open a shift').click();
+  await typeAmount(page, 'Starting cash', 20_000);
+  await tapDuringStall(cluster, button(page, 'Open'), page.getByTestId('shift-report').filter({ hasText: 'X report' }));
 
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay in', 5_000)).click();
@@ -395,19 +397,4 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await call(page, 'lock');
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Done · $7.00 paid in');
-});
-
-test('an action that waits for the disk says so, and ends when the disk answers', async ({ soloSite }) => {
-  const { app, page } = await openSoloKiosk(soloSite);
-  await runInKioskThread(app, () => {
-    const { promises } = process.getBuiltinModule('node:fs');
-    const { rename } = promises;
-    const repairSignal = process.getBuiltinModule('node:events').once(process, 'disk-repaired');
-    promises.rename = (from, to) => repairSignal.then(() => rename(from, to));
-  });
-  await sell(page, 1);
-  await expect(page.getByTestId('write_stalled')).toContainText('The disk does not answer');
-  await runInKioskThread(app, () => (process as NodeJS.EventEmitter).emit('disk-repaired'));
-  await expect(resultPanel(page)).toContainText('Ticket 1');
-  await expect(page.getByTestId('write_stalled')).toBeHidden();
 });

@@ -30,6 +30,8 @@ for (const { how, chip, why, history } of sample(CASES, { all: 2 }))
     const { page: removed } = await cluster.open(3);
     await expect(removed.getByTestId('majority-bar')).toContainText('Removed');
     await signIn(removed, 'Maria', PIN);
+    await expect(removed.getByRole('alert')).toContainText('start over');
+    await expect(removed.locator('.sell-button')).toBeDisabled();
     await goToScreen(removed, 'Kiosks');
     await expect(removed.locator('.page > .dialog-warning')).toContainText(`Kiosk 3 ${why}`);
     await expect(removed.locator('.page-actions').getByRole('button')).toHaveText(['Ready for tonight?', 'Backups', 'Start over']);

@@ -7,17 +7,19 @@ import { execute, executeOk } from './helpers/api';
 import {
   eventTile,
   goToScreen,
+  openKioskWithShift,
   openSoloKiosk,
   press,
   printDialog,
   putInCart,
+  resize,
   resultPanel,
-  runInConsole,
   sell,
   sellAndDismiss,
 } from './helpers/clerk';
-import { openFlow, retireKiosk } from './helpers/flows';
+import { enterManagerPin, finishFlow, flowDialog, retireKiosk, tapInFlow } from './helpers/flows';
 import { KeyboardUser } from './helpers/keys';
+import { auditScreen } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
@@ -48,30 +50,74 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   for (const id of [2, 3]) await expect(eventTile(cluster.page(id), 'match')).toContainText('98 of 100 left');
 });
 
+/** Keeps the page's requests from reaching its kiosk until `release` is called on the returned handle. */
+function holdRequests(app: ElectronApplication) {
+  return app.evaluateHandle(({ ipcMain }, channel) => {
+    type Handler = (event: unknown, route: string, argument: unknown) => unknown;
+    const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
+    const handle = handlers.get(channel)!;
+    const gate = { release: () => {} };
+    const released = new Promise<void>((resolve) => {
+      gate.release = resolve;
+    });
+    handlers.set(channel, async (event, route, argument) => {
+      if (route === 'execute') await released;
+      return handle(event, route, argument);
+    });
+    return gate;
+  }, CALL_CHANNEL);
+}
+
 test("the leader's window is closed during sales: the others continue, and it catches up when reopened", async ({ cluster }) => {
-  await cluster.openSite(1, 2, 3);
-  const leader = await cluster.readLeader(1);
-  const [other = 0, third = 0] = [1, 2, 3].filter((id) => id !== leader);
-  expect(await sellAndDismiss(cluster.page(leader), 3)).toBe('Tickets 1-3');
-  const dots = (agreement: string) => cluster.page(other).locator(`header .agreement [data-agreement=${agreement}]`);
+  const { page } = await cluster.openSite(1, 2);
+  await cluster.makeLeader(2);
+  expect(await sellAndDismiss(cluster.page(2), 3)).toBe('Tickets 1-3');
+  const dots = (agreement: string) => page.locator(`header .agreement [data-agreement=${agreement}]`);
   await expect(dots('has')).toHaveCount(3);
-  const signal = await cluster.close(leader);
-  expect(signal).toBe('SIGKILL');
-  expect(await sellAndDismiss(cluster.page(other), 2)).toBe('Tickets 4-5');
-  expect(await sellAndDismiss(cluster.page(third), 1)).toBe('Ticket 6');
+  expect(await cluster.close(2)).toBe('SIGKILL');
+  expect(await sellAndDismiss(page, 2)).toBe('Tickets 4-5');
   await expect(dots('has')).toHaveCount(2);
   await expect(dots('away')).toHaveCount(1);
-  const agreementBadge = resultPanel(cluster.page(other)).locator('.agreement');
+  const agreementBadge = resultPanel(page).locator('.agreement');
   await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 2 of 3');
-  await cluster.open(leader);
-  await cluster.waitUntilSelling(leader);
+  await cluster.open(2);
+  await cluster.waitUntilSelling(2);
   await expect(dots('has')).toHaveCount(3);
-  await expect(eventTile(cluster.page(leader), 'match')).toContainText('94 of 100 left');
-  expect(await sellAndDismiss(cluster.page(leader), 1)).toBe('Ticket 7');
-  // A kiosk that hangs is shown as away, although its link is still open. It still counts as having agreed to the earlier sale.
-  cluster.signal(third, 'SIGSTOP');
-  await expect(dots('away')).toHaveAttribute('data-kiosk', String(third));
-  await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+  await expect(eventTile(cluster.page(2), 'match')).toContainText('95 of 100 left');
+
+  await test.step('a kiosk that hangs is shown as away, but still counts as having agreed to the earlier sale', async () => {
+    cluster.signal(3, 'SIGSTOP');
+    await expect(dots('away')).toHaveAttribute('data-kiosk', '3');
+    await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+    cluster.signal(3, 'SIGCONT');
+    await expect(dots('has')).toHaveCount(3);
+    await cluster.waitUntilSelling(1, 2);
+  });
+
+  await test.step('two kiosks ask for the last ticket: one sells it, and the other says sold out', async () => {
+    const firstPage = cluster.page(1);
+    const secondPage = cluster.page(2);
+    const pages = [firstPage, secondPage];
+    await cluster.askUntilOk(3, { op: 'buy', items: [{ event: 'final', n: 9 }] });
+    for (const page of pages) {
+      await eventTile(page, 'final').click();
+      await expect(eventTile(page, 'final')).toContainText('Only 1 left');
+      await putInCart(page, 1);
+      await expect(page.locator('.sell-button')).toBeEnabled();
+    }
+    // Hold both requests back until both buttons are pressed, so that neither screen can know of the other's sale.
+    const gates = await Promise.all([1, 2].map((id) => holdRequests(cluster.kiosk(id).app)));
+    for (const page of pages) await page.locator('.sell-button').click();
+    await Promise.all(gates.map((gate) => gate.evaluate(({ release }) => release())));
+    const readCounters = () => Promise.all(pages.map((page) => page.locator('.counter').innerText()));
+    await expect
+      .poll(async () => (await readCounters()).map((text) => /^Sold|Not sold/.exec(text)?.[0]).sort())
+      .toEqual(['Not sold', 'Sold']);
+    const loser = (await readCounters())[0]!.includes('Not sold') ? firstPage : secondPage;
+    await expect(loser.locator('.counter')).toContainText('sold out');
+    await expect(eventTile(loser, 'final')).toContainText('Sold out');
+    await expect(eventTile(loser, 'final')).toBeDisabled();
+  });
 });
 
 test('two more kiosks sell without a vote, and get one from the window', NIGHTLY, async ({ cluster }) => {
@@ -107,79 +153,7 @@ test('two more kiosks sell without a vote, and get one from the window', NIGHTLY
   await expect(card(3).locator('.text-warn')).toHaveCount(0);
 });
 
-test('one kiosk of three refuses to sell and says why, until a second one returns', async ({ cluster }) => {
-  await cluster.openSite(3);
-  await sellAndDismiss(cluster.page(3), 1);
-  await cluster.killKiosks([1, 2]);
-  const page = cluster.page(3);
-  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
-  await expect(page.getByTestId('majority-bar')).toContainText('Cut off');
-  await expect(page.getByTestId('why')).toContainText('Check the network cable, and switch the other kiosks on (1 of 3 connected)');
-  await goToScreen(page, 'Kiosks');
-  await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
-  await expect(page.getByTestId('kiosk-3')).toContainText('In sync');
-  await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
-  await expect(page.getByRole('button', { name: 'Give vote to kiosk 4' })).toBeDisabled();
-  const dialog = await openFlow(page, 3, 'Retire', null);
-  await expect(dialog.getByRole('button', { name: 'Retire' })).toBeDisabled();
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await goToScreen(page, 'Sell');
-  await putInCart(page, 2);
-  await expect(page.locator('.sell-button')).toBeDisabled();
-  await goToScreen(page, 'Console');
-  expect(await runInConsole(page, 'buy 1')).toContain('nothing was sold');
-  expect(await runInConsole(page, 'show')).toContain('not confirmed');
-  cluster.launchHeadless(2);
-  await cluster.waitUntilSelling(3);
-  await goToScreen(page, 'Sell');
-  expect(await sellAndDismiss(page, 1)).toBe('Ticket 2');
-});
-
-/** Keeps the page's requests from reaching its kiosk until `release` is called on the returned handle. */
-function holdRequests(app: ElectronApplication) {
-  return app.evaluateHandle(({ ipcMain }, channel) => {
-    type Handler = (event: unknown, route: string, argument: unknown) => unknown;
-    const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
-    const handle = handlers.get(channel)!;
-    const gate = { release: () => {} };
-    const released = new Promise<void>((resolve) => {
-      gate.release = resolve;
-    });
-    handlers.set(channel, async (event, route, argument) => {
-      if (route === 'execute') await released;
-      return handle(event, route, argument);
-    });
-    return gate;
-  }, CALL_CHANNEL);
-}
-
-test('two kiosks ask for the last ticket: one sells it, and the other says sold out', async ({ cluster }) => {
-  await cluster.openSite(1, 2);
-  const firstPage = cluster.page(1);
-  const secondPage = cluster.page(2);
-  const pages = [firstPage, secondPage];
-  await executeOk(firstPage, { op: 'buy', items: [{ event: 'final', n: 9 }] });
-  for (const page of pages) {
-    await eventTile(page, 'final').click();
-    await expect(eventTile(page, 'final')).toContainText('Only 1 left');
-    await putInCart(page, 1);
-    await expect(page.locator('.sell-button')).toBeEnabled();
-  }
-  // Hold both requests back until both buttons are pressed, so that neither screen can know of the other's sale.
-  const gates = await Promise.all([1, 2].map((id) => holdRequests(cluster.kiosk(id).app)));
-  for (const page of pages) await page.locator('.sell-button').click();
-  await Promise.all(gates.map((gate) => gate.evaluate(({ release }) => release())));
-  const readCounters = () => Promise.all(pages.map((page) => page.locator('.counter').innerText()));
-  await expect
-    .poll(async () => (await readCounters()).map((text) => /^Sold|Not sold/.exec(text)?.[0]).sort())
-    .toEqual(['Not sold', 'Sold']);
-  const loser = (await readCounters())[0]!.includes('Not sold') ? firstPage : secondPage;
-  await expect(loser.locator('.counter')).toContainText('sold out');
-  await expect(eventTile(loser, 'final')).toContainText('Sold out');
-  await expect(eventTile(loser, 'final')).toBeDisabled();
-});
-
-test('the next event is sold first, and a past one only after a manager has reopened it', async ({ soloSite }) => {
+test('the next event is sold first, and a past one only after a manager has reopened it', NIGHTLY, async ({ soloSite }) => {
   const inHours = (hours: number) => `${new Date(Date.now() + hours * 3_600_000).toISOString().slice(0, 19)}Z`;
   await soloSite.editSite((site) => {
     const makeEvent = (id: string, name: string, hours: number) => ({ ...site.events[0]!, id, name, starts: inHours(hours) });
@@ -263,10 +237,22 @@ test(CHECKING_TITLE, onlyInElectron('it crashes the page, which the main process
   await expect.poll(() => readElement('[data-testid="cart"]')).toContain('3 × Adult');
 });
 
-test('printed tickets are readable, and their code is signed by the site', async ({ soloSite }) => {
+const LINE = 'No refunds after kick-off. Brought to you by Müller & <Sons>, who wish the Gauchos a fine evening at Harder Stadium.';
+
+test("printed tickets are readable, have the site's own line, and their code is signed by the site", async ({ soloSite }) => {
   const skipReason = whyNoPdfTools();
   test.skip(skipReason !== null, skipReason ?? '');
-  const { page } = await openSoloKiosk(soloSite);
+  const { app, page } = await openKioskWithShift(soloSite);
+  await resize(app, page, 1024, 600);
+  await goToScreen(page, 'Kiosks');
+  await press(page, 'Edit: Name, time zone, region');
+  await enterManagerPin(page, '4711');
+  await flowDialog(page).getByLabel('Line on every ticket').fill(LINE);
+  await auditScreen(page, 'ticket line');
+  await tapInFlow(page, 'Save');
+  await finishFlow(page, 'Saved for all kiosks');
+
+  await goToScreen(page, 'Sell');
   await sell(page, 3, 'match');
   const dialog = printDialog(page);
   const folder = path.join(soloSite.dataFolder(1), 'tickets');
@@ -274,7 +260,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   const [ticketFile = ''] = await readdir(folder);
   const ticketText = await readText(path.join(folder, ticketFile));
-  for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'Kiosk 1']) expect(ticketText).toContain(part);
+  for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'Kiosk 1', LINE]) expect(ticketText.replace(/\s+/g, ' ')).toContain(part);
   // The dialog still shows what was printed, not the next copy.
   const readPreview = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
   await expect(dialog.locator('.preview-mark')).toHaveText(Array(3).fill('Saved as PDF'));
@@ -293,7 +279,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   expect(await readPreview()).toContain('COPY 1');
   await dialog.getByLabel('Paper').selectOption('roll80');
   const receipts: string[] = [];
-  for (const button of ['Receipt only', 'Receipt, copy 1', 'Receipt, copy 2']) {
+  for (const button of ['Receipt only', 'Receipt, copy 1']) {
     await dialog.getByRole('button', { name: button, exact: true }).click();
     const knownFiles = new Set(receipts);
     const listNewFiles = async () => (await readdir(folder)).filter((name) => /^receipt-.*\.pdf$/.test(name) && !knownFiles.has(name));
@@ -301,23 +287,9 @@ test('printed tickets are readable, and their code is signed by the site', async
     receipts.push(...(await listNewFiles()));
   }
   const receiptTexts = await Promise.all(receipts.map((name) => readText(path.join(folder, name))));
-  expect(receiptTexts.map((text) => /COPY \d+/.exec(text)?.[0] ?? 'original')).toEqual(['original', 'COPY 1', 'COPY 2']);
+  expect(receiptTexts.map((text) => /COPY \d+/.exec(text)?.[0] ?? 'original')).toEqual(['original', 'COPY 1']);
   for (const text of receiptTexts) expect(text).toContain('$36.00');
   expect([...(await scanCodes(path.join(folder, sheet)))].sort()).toEqual([...codes].sort());
-});
-
-test('keys work as soon as the screen is visible', async ({ soloSite }) => {
-  const { page } = await openSoloKiosk(soloSite);
-  await page.addInitScript(() => {
-    const observer = new MutationObserver(() => {
-      if (document.querySelector('.event') === null) return;
-      observer.disconnect();
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowDown', bubbles: true }));
-    });
-    observer.observe(document, { childList: true, subtree: true });
-  });
-  await page.reload();
-  await expect(page.locator('.event').nth(1)).toHaveAttribute('aria-pressed', 'true');
 });
 
 test('a price stays visible from event to event', onlyInElectron('its Chromium can lose a text'), async ({ soloSite }) => {

@@ -4,6 +4,7 @@ import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import {
   button,
+  eventTile,
   goToScreen,
   HUMAN_PACE,
   openSoloKiosk,
@@ -156,63 +157,68 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
   await expect(capacity).toHaveValue('7');
 });
 
-test('a larger text size zooms the window, and outlasts a restart', { tag: '@electron' }, async ({ soloSite }) => {
+test('the page has its keys, its font and its sounds from the start', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
-  await tap(button(page, 'Language and appearance'));
-  const sizes = page.getByRole('group', { name: 'Text size' }).locator('label');
-  await expect(sizes.first()).toHaveText('100%');
-  await sizes.nth(1).click();
-  await page.waitForFunction(() => Math.abs(devicePixelRatio - 1.1) < 0.001);
-  const restarted = await soloSite.restart(1);
-  await restarted.page.waitForFunction(() => Math.abs(devicePixelRatio - 1.1) < 0.001);
-});
 
-test('a sale, a refusal and a wrong ticket each have a sound of their own, until sounds are turned off', async ({ soloSite }) => {
-  const { page } = await openSoloKiosk(soloSite);
-  const notes = await page.evaluateHandle(() => {
-    const frequencies: number[] = [];
-    const { start } = OscillatorNode.prototype;
-    OscillatorNode.prototype.start = function (when) {
-      frequencies.push(this.frequency.value);
-      start.call(this, when);
-    };
-    return frequencies;
-  });
-  const takeNotes = () => notes.evaluate((frequencies) => frequencies.splice(0));
-  await sellAndDismiss(page, 1);
-  await expect.poll(takeNotes).toEqual([660, 880]);
-  await execute(page, { op: 'buy', items: [{ event: 'final', n: 1 }] });
-  await sell(page, 10, 'final');
-  await expect.poll(takeNotes).toEqual([330, 220]);
-  await goToScreen(page, 'Gate');
-  await page.getByRole('textbox').fill('4006381333931');
-  await page.keyboard.press('Enter');
-  await expect.poll(takeNotes).toEqual([620, 440, 620, 440]);
-  await page.getByRole('button', { name: 'Language and appearance' }).click();
-  await page.getByText('Off', { exact: true }).click();
-  await page.getByRole('button', { name: 'Done' }).click();
-  await goToScreen(page, 'Sell');
-  await sellAndDismiss(page, 1);
-  await expect(resultPanel(page)).toContainText('Sold');
-  expect(await takeNotes()).toEqual([]);
-});
-
-test('amounts are set in the bundled font, with digits of equal width', async ({ soloSite }) => {
-  const { page } = await openSoloKiosk(soloSite);
-  const fontFamilies = await page.evaluate(() =>
-    [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family),
-  );
-  expect(fontFamilies.join()).toContain('Inter Variable');
-  const amount = page.locator('.checkout-amount');
-  await expect(amount).toHaveCSS('font-family', /^"Inter Variable"/);
-  const widthOf = async (n: number, total: string) => {
-    await putInCart(page, n);
-    await expect(amount).toHaveText(total);
-    return amount.evaluate((element) => {
-      const range = document.createRange();
-      range.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode()!);
-      return range.getBoundingClientRect().width;
+  await test.step('keys work as soon as the screen is visible', async () => {
+    await page.addInitScript(() => {
+      const observer = new MutationObserver(() => {
+        if (document.querySelector('.event') === null) return;
+        observer.disconnect();
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowDown', bubbles: true }));
+      });
+      observer.observe(document, { childList: true, subtree: true });
     });
-  };
-  expect(await widthOf(1, '$12.00')).toBe(await widthOf(4, '$48.00'));
+    await page.reload();
+    await expect(page.locator('.event').nth(1)).toHaveAttribute('aria-pressed', 'true');
+    await eventTile(page, 'match').click();
+  });
+
+  await test.step('amounts are set in the bundled font, with digits of equal width', async () => {
+    const fontFamilies = await page.evaluate(() =>
+      [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family),
+    );
+    expect(fontFamilies.join()).toContain('Inter Variable');
+    const amount = page.locator('.checkout-amount');
+    await expect(amount).toHaveCSS('font-family', /^"Inter Variable"/);
+    const widthOf = async (n: number, total: string) => {
+      await putInCart(page, n);
+      await expect(amount).toHaveText(total);
+      return amount.evaluate((element) => {
+        const range = document.createRange();
+        range.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode()!);
+        return range.getBoundingClientRect().width;
+      });
+    };
+    expect(await widthOf(1, '$12.00')).toBe(await widthOf(4, '$48.00'));
+  });
+
+  await test.step('a sale, a refusal and a wrong ticket each have a sound of their own, until sounds are turned off', async () => {
+    const notes = await page.evaluateHandle(() => {
+      const frequencies: number[] = [];
+      const { start } = OscillatorNode.prototype;
+      OscillatorNode.prototype.start = function (when) {
+        frequencies.push(this.frequency.value);
+        start.call(this, when);
+      };
+      return frequencies;
+    });
+    const takeNotes = () => notes.evaluate((frequencies) => frequencies.splice(0));
+    await sellAndDismiss(page, 1);
+    await expect.poll(takeNotes).toEqual([660, 880]);
+    await execute(page, { op: 'buy', items: [{ event: 'final', n: 1 }] });
+    await sell(page, 10, 'final');
+    await expect.poll(takeNotes).toEqual([330, 220]);
+    await goToScreen(page, 'Gate');
+    await page.getByRole('textbox').fill('4006381333931');
+    await page.keyboard.press('Enter');
+    await expect.poll(takeNotes).toEqual([620, 440, 620, 440]);
+    await page.getByRole('button', { name: 'Language and appearance' }).click();
+    await page.getByText('Off', { exact: true }).click();
+    await page.getByRole('button', { name: 'Done' }).click();
+    await goToScreen(page, 'Sell');
+    await sellAndDismiss(page, 1);
+    await expect(resultPanel(page)).toContainText('Sold');
+    expect(await takeNotes()).toEqual([]);
+  });
 });

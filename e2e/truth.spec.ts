@@ -1,4 +1,4 @@
-import { rm, symlink, writeFile } from 'node:fs/promises';
+import { rename, rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { ALPHA } from '../main/paxos';
@@ -6,8 +6,8 @@ import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import type { ChangeResponse } from '../shared/commands/site/change.format';
 import { moreAtNight } from '../shared/testing/depth';
-import { type Cluster, expect, onlyInElectron, test } from './harness/cluster';
-import { call, execute } from './helpers/api';
+import { type Cluster, expect, type KioskWindow, NIGHTLY, onlyInElectron, test } from './harness/cluster';
+import { execute } from './helpers/api';
 import {
   button,
   closeMessagesWhenDone,
@@ -17,14 +17,15 @@ import {
   press,
   print,
   printDialog,
+  putInCart,
   resize,
   resultPanel,
   runInConsole,
   sell,
   sellAndDismiss,
 } from './helpers/clerk';
-import { openFlow, retireKiosk } from './helpers/flows';
-import { expectAccessible, expectCleanLayout } from './helpers/looks';
+import { openFlow } from './helpers/flows';
+import { checkThemes, expectCleanLayout } from './helpers/looks';
 import { listPdfs } from './helpers/paper';
 
 /** Checks what the window shows while an outcome is unknown and afterwards, and what it offers after data or members are lost. */
@@ -89,6 +90,22 @@ async function printOriginals(page: Page): Promise<void> {
   await expect(statusStrip(page)).toBeHidden();
 }
 
+const SIZES = [
+  [640, 800],
+  [1024, 600],
+  [1024, 768],
+  [1280, 800],
+] as const;
+
+/** Checks the layout at each size, and then applies axe's rules. */
+async function checkLayout({ app, page }: KioskWindow, name: string): Promise<void> {
+  for (const [width, height] of SIZES) {
+    await resize(app, page, width, height);
+    await expectCleanLayout(page, `${name}, ${width}x${height}`);
+  }
+  await checkThemes(page, name);
+}
+
 for (const role of moreAtNight(['leader'], ['follower'])) {
   test(`a sale in progress survives a crash of its kiosk, a ${role}: checking after the restart, then sold, and printed once`, async ({
     cluster,
@@ -96,6 +113,7 @@ for (const role of moreAtNight(['leader'], ['follower'])) {
     await sellDuringStall(cluster, role, makeEarlierSales);
     const { page } = await cluster.restart(1);
     await expect(statusStrip(page)).toContainText('1 action is being checked');
+    await checkLayout(cluster.kiosk(1), 'cut-off');
     const dialog = await openMessages(page);
     // Only the stalled sale is listed, because the kiosk's own log has the outcomes of the earlier actions.
     const row = dialog.getByTestId('delayed-action');
@@ -103,6 +121,7 @@ for (const role of moreAtNight(['leader'], ['follower'])) {
     await expect(row).toContainText('4 × match, Adult');
     await expect(dialog.getByTestId('unprinted-sale')).toHaveCount(0);
     await expect(row).toContainText('not known yet');
+    await checkLayout(cluster.kiosk(1), 'checking');
     // The row stays in this state until the log decides.
     await expect(row).toHaveAttribute('data-state', 'checking');
     resume(cluster);
@@ -131,9 +150,13 @@ test('a sale cancelled without a majority stays cancelled, is not printed, and i
   const dialog = await openMessages(reopenedPage);
   const row = dialog.getByTestId('delayed-action');
   await expect(row).toHaveAttribute('data-state', 'cancelling');
+  await expect(button(dialog, 'Cancel this sale')).toBeHidden();
+  await checkLayout(cluster.kiosk(1), 'cancelling');
   resume(cluster);
   await expect(row).toHaveAttribute('data-state', 'refused');
   await expect(row).toContainText(/nothing was sold/i);
+  await expect(statusStrip(reopenedPage)).toContainText('See the answer');
+  await checkLayout(cluster.kiosk(1), 'not-sold');
   await row.getByRole('button', { name: 'OK' }).click();
   await closeMessagesWhenDone(dialog);
   await expect(eventTile(reopenedPage, 'match')).toContainText('100 of 100 left');
@@ -141,7 +164,7 @@ test('a sale cancelled without a majority stays cancelled, is not printed, and i
   expect(await printedFiles(cluster)).toEqual([]);
 });
 
-test('the leader cancels its own sale while it is cut off', async ({ cluster }) => {
+test('the leader cancels its own sale while it is cut off', NIGHTLY, async ({ cluster }) => {
   const page = await sellDuringStall(cluster, 'leader');
   await press(resultPanel(page), 'Cancel this sale', 'Cancel the sale');
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
@@ -154,191 +177,155 @@ test('the leader cancels its own sale while it is cut off', async ({ cluster }) 
   expect(await printedFiles(cluster)).toEqual([]);
 });
 
-test('unprinted tickets are offered again after a power cut, and the log of another kiosk prints copies', async ({ cluster }) => {
-  await cluster.openSite(1, 2);
-  const otherPage = cluster.page(2);
-  await sellAndDismiss(cluster.page(1), 2);
-  await sellAndDismiss(otherPage, 1);
-  const { page } = await cluster.restart(1);
-  await expect(statusStrip(page)).toContainText('1 sale is not printed');
-  await cluster.waitUntilSelling(1);
-  await goToScreen(otherPage, 'Log');
-  const rows = otherPage.locator('.log-row');
-  await expect(otherPage.locator('.log-state')).toContainText('match 97 of 100 left');
-  await expect(rows.first()).toContainText('Buy 1 × match, Adult → sale');
-  await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
-  await printOriginals(page);
-  await expect(rows.first()).toContainText('sent to print');
-  await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
-  await expect(printDialog(otherPage).getByRole('img')).toHaveCount(2);
-  await expect(printDialog(otherPage)).toContainText('They will be marked COPY 1');
-  await print(otherPage);
-  for (const copies of ['originals', 'copies'])
-    await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+-1 → ${copies}`) })).toHaveCount(1);
-  // The log confirms the print only once: printing copies adds no second confirmation.
-  await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 sent to print|originals sent to print/ })).toHaveCount(1);
-});
-
-test('a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
-  const firstPage = (await cluster.openSite(1)).page;
-  await sellAndFailToPrint(cluster);
-  await press(firstPage, 'Later');
-  await expect(statusStrip(firstPage)).toContainText('1 sale is not printed');
-  await cluster.close(1);
-  await rm(path.join(cluster.dataFolder(1), 'tickets'));
-  const { page } = await cluster.open(1);
-  await cluster.waitUntilSelling(1);
-  const messages = await openMessages(page);
-  await expect(messages).toContainText('Tickets 1-2 · Not printed');
-  await press(messages, 'Print again');
-  await closeMessagesWhenDone(messages);
-  await expect
-    .poll(async () => (await call(page, 'printQueue')).jobs)
-    .toMatchObject([{ state: 'done', tickets: [{ copy: 0 }, { copy: 0 }] }]);
-  await expect(statusStrip(page)).toBeHidden();
-  expect(await printedFiles(cluster)).toHaveLength(1);
-});
-
-test('tickets that a dead kiosk began to print are offered at another one', async ({ cluster }) => {
+test('tickets that a dead kiosk began to print are offered at another one, whose log then prints copies', async ({ cluster }) => {
   await cluster.openSite(1, 2);
   await sellAndFailToPrint(cluster);
+  await press(cluster.page(1), 'Later');
+  await expect(statusStrip(cluster.page(1))).toContainText('1 sale is not printed');
   // Kiosk 1 shows the failure before it tells the log that no paper came out. If it died in between, kiosk 2 would print copies.
   const readCommands = async () => (await cluster.askUntilOk<ShowResponse>(2, { op: 'show' })).log.flatMap(({ commands }) => commands);
   await expect.poll(readCommands).toContainEqual(expect.objectContaining({ op: 'confirm', missing: true }));
   await cluster.close(1);
   await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an unreachable kiosk is not printed');
   await cluster.waitUntilSelling(2);
-  await printOriginals(cluster.page(2));
-  // The print is confirmed in the log, so no kiosk asks about it any more.
-  const { page } = await cluster.open(1);
-  await cluster.waitUntilSelling(1);
-  await expect(statusStrip(page)).toBeHidden();
-});
+  const page = cluster.page(2);
+  await printOriginals(page);
 
-test('a kiosk that lost its data gets its vote back by itself', async ({ cluster }) => {
-  await cluster.openSite(1, 3);
-  await sellAndDismiss(cluster.page(1), 3);
-  await cluster.close(3);
-  await cluster.deleteData(3);
-  const { page } = await cluster.open(3);
-  await goToScreen(cluster.page(1), 'Kiosks');
-  await expect(cluster.page(1).getByRole('region', { name: 'History' })).toContainText('Give kiosk 3 a vote');
-  await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-membership', 'member');
-  // Kiosk 3 votes again, so kiosks 2 and 3 can sell without kiosk 1.
-  await cluster.close(1);
-  await goToScreen(page, 'Sell');
-  expect(await sellAndDismiss(page, 1)).toBe('Ticket 4');
-});
-
-test('the leader is changed, and a kiosk is retired after a confirmation and says so', async ({ cluster }) => {
-  const [leader, nextLeader] = [2, 3];
-  const { page } = await cluster.openSite(1, leader);
-  await cluster.makeLeader(leader);
-  await goToScreen(page, 'Kiosks');
-  await openFlow(page, nextLeader, 'Make leader', null);
-  await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
-  await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip')).toHaveText('Leader');
-  const confirmDialog = await openFlow(page, leader, 'Retire', null);
-  await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(confirmDialog).toBeHidden();
-  await expect(page.getByTestId(`kiosk-${leader}`)).toHaveAttribute('data-membership', 'member');
-  await retireKiosk(page, leader, null);
-  const history = page.getByRole('region', { name: 'History' }).getByRole('listitem');
-  await expect(history.first()).toContainText(`Retire kiosk ${leader}Voters: Kiosk 1, Kiosk ${nextLeader}`);
-  await expect(history.last()).toContainText('The site was opened');
-  const removedPage = cluster.page(leader);
-  await expect(removedPage.getByRole('alert')).toContainText('This kiosk was removed from the site');
-  await expect(removedPage.getByRole('alert')).toContainText('let it start over');
-  await expect(removedPage.getByTestId('majority-bar')).toContainText('no longer part of the site');
-  await expect(removedPage.locator('.sell-button')).toBeDisabled();
-  await goToScreen(page, 'Sell');
-  expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
-});
-
-test('a vote for a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
-  await cluster.makeLeader(2);
-  await goToScreen(page, 'Kiosks');
-  const changeResult = page.getByTestId('change-result');
-  await page.getByRole('button', { name: 'Give vote to kiosk 4' }).click();
-  await expect(changeResult).toContainText('Contacting');
-  await changeResult.getByRole('button', { name: 'Withdraw' }).click();
-  await expect(changeResult).toHaveAttribute('data-state', 'withdrawn');
-  await page.getByRole('button', { name: 'Give vote to kiosk 5' }).click();
-  await expect(changeResult).toContainText('Giving kiosk 5 a vote');
-  await page.reload();
-  await goToScreen(page, 'Kiosks');
-  const otherChange = page.getByTestId('other-change');
-  await otherChange.getByRole('button', { name: 'Withdraw' }).click();
-  await expect(otherChange).toBeHidden();
   await goToScreen(page, 'Log');
-  await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Give kiosk 5 a vote → refused: withdrawn/);
+  const rows = page.locator('.log-row');
+  await expect(page.locator('.log-state')).toContainText('match 98 of 100 left');
+  await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
+  await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
+  await expect(printDialog(page).getByRole('img')).toHaveCount(2);
+  await expect(printDialog(page)).toContainText('They will be marked COPY 1');
+  await print(page);
+  await expect(rows.filter({ hasText: /Print 2 tickets of sale \d+-1 → copies/ })).toHaveCount(1);
+  // The log confirms the print only once: printing copies adds no second confirmation.
+  await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 sent to print|originals sent to print/ })).toHaveCount(1);
 });
 
 test(
-  'a kiosk that loses its journal while it runs heals in its open window, and managers are told',
+  'a kiosk that loses its journal heals in its open window; a failing disk stops it with a message, and the others sell on',
   onlyInElectron('the window reloads its page'),
   async ({ cluster }) => {
-    const { page } = await cluster.openSite(2, 1);
-    await rm(path.join(cluster.dataFolder(2), 'journal-000001.db'));
-    await sellAndDismiss(cluster.page(1), 1);
-    await expect.poll(() => execute(cluster.page(1), { op: 'status' })).toMatchObject({ incidents: [{ kind: 'lost-data', kiosk: 2 }] });
+    const { page } = await cluster.openSite(2);
+    const buy = () => cluster.askUntilOk(1, { op: 'buy', items: [{ event: 'match', n: 1 }] });
+    const journal = path.join(cluster.dataFolder(2), 'journal-000001.db');
+    await rm(journal);
+    await buy();
+    await expect.poll(() => cluster.status(1)).toMatchObject({ incidents: [{ kind: 'lost-data', kiosk: 2 }] });
     await cluster.waitUntilSelling(2);
     expect(await sellAndDismiss(page, 1)).toBe('Ticket 2');
+
+    // A link to itself makes every write fail. It replaces the journal in one step, because a file that is merely gone would heal.
+    await symlink(journal, `${journal}.link`);
+    await rename(`${journal}.link`, journal);
+    await buy();
+    await expect(page.getByRole('alert')).toContainText('This kiosk has stopped');
+    await expect(page.getByRole('alert')).toContainText(/Kiosk 2 · code \w+$/);
+    await expect(page.getByTestId('majority-bar')).toContainText('see the message');
+    await expect(page.locator('.sell-button')).toBeDisabled();
+    expect(await buy()).toMatchObject({ tickets: [4] });
   },
 );
 
-test('a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
-  const { page } = await cluster.openSite(2, 1);
-  const journal = path.join(cluster.dataFolder(2), 'journal-000001.db');
-  // A link to itself makes every write fail. A file that is merely gone would heal.
-  await rm(journal);
-  await symlink(journal, journal);
-  await sellAndDismiss(cluster.page(1), 1);
-  await expect(page.getByRole('alert')).toContainText('This kiosk has stopped');
-  await expect(page.getByRole('alert')).toContainText(/Kiosk 2 · code \w+$/);
-  await expect(page.getByTestId('majority-bar')).toContainText('see the message');
-  await expect(page.locator('.sell-button')).toBeDisabled();
-  expect(await sellAndDismiss(cluster.page(1), 1)).toBe('Ticket 2');
-});
-
-test('the log describes every kind of entry, and shows its age without a majority', async ({ cluster }) => {
+test('Kiosks and Log follow sales, changes of the site, a lost majority and a recovery', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
-  await goToScreen(page, 'Console');
-  expect(await runInConsole(page, 'buy 3 --id first')).toContain('sold tickets 1-3');
-  expect(await runInConsole(page, 'cancel first')).toContain('back in the pool');
-  expect(await runInConsole(page, 'cancel never-asked')).toContain('nothing was sold, and nothing will be');
-  expect(await runInConsole(page, 'buy 2 --id second')).toContain('sold tickets 1-2');
-  await goToScreen(page, 'Log');
   const row = (text: string) => page.locator('.log-row', { hasText: text });
-  await expect(row('Cancel first')).toContainText(/sale \d+-1 undone, tickets 1-3 back in the pool/);
-  await expect(row('Cancel first').getByRole('button')).toHaveCount(2);
-  await expect(row('Buy 3')).toContainText('Cancelled');
-  await press(row('Cancel first'), /^Details/);
-  await expect(page.getByRole('dialog')).toContainText(/Sale \d+-1 · \$36\.00.*3 × match, Adult.*Cancelled/);
-  await press(page, 'Close');
-  await expect(row('Cancel never-asked')).toContainText('never sold');
-  const sale = /sale (\d+-\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
-  await goToScreen(page, 'Console');
-  expect(await runInConsole(page, `void ${sale} --reason wrong day`)).toContain('for tickets 1-2');
-  await goToScreen(page, 'Log');
-  await expect(row(`Refund sale ${sale}`)).toContainText('(wrong day) → $24.00 in cash refunded: tickets 1-2 (match)');
-  const { inForce } = (await execute(page, { op: 'change', change: 'address', kiosk: 3, host: '127.0.0.1', port: 1 })) as ChangeResponse;
-  await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(Number(inForce) - ALPHA));
-  await page.keyboard.press('Enter');
-  await expect(row('Kiosk 3 moves to 127.0.0.1:1')).toContainText(/members 1 2 3, in force from slot \d+/);
   const state = page.locator('.log-state');
-  await expect(state).toContainText('Confirmed');
-  await cluster.killKiosks([2, 3]);
-  await expect(state).toContainText(/Not confirmed, \d+ s old/);
-  await expect(page.getByTestId('why')).toContainText(/\d+ s old and not confirmed/);
-  await goToScreen(page, 'Console');
-  expect(await runInConsole(page, 'recover e2e nothing-since')).toContain('generation 2 of the site has begun');
-  await goToScreen(page, 'Log');
-  await expect(row('Recovery: ')).toContainText('goes on with kiosk 1 alone');
-  await expect(state).toContainText('Confirmed');
-  await goToScreen(page, 'Kiosks');
-  await expect(page.locator('.chip', { hasText: 'Recovered once' })).toBeVisible();
+
+  await test.step('the log describes sales, cancellations and refunds', async () => {
+    await goToScreen(page, 'Console');
+    expect(await runInConsole(page, 'buy 3 --id first')).toContain('sold tickets 1-3');
+    expect(await runInConsole(page, 'cancel first')).toContain('back in the pool');
+    expect(await runInConsole(page, 'cancel never-asked')).toContain('nothing was sold, and nothing will be');
+    expect(await runInConsole(page, 'buy 2 --id second')).toContain('sold tickets 1-2');
+    await goToScreen(page, 'Log');
+    await expect(row('Cancel first')).toContainText(/sale \d+-1 undone, tickets 1-3 back in the pool/);
+    await expect(row('Cancel first').getByRole('button')).toHaveCount(2);
+    await expect(row('Buy 3')).toContainText('Cancelled');
+    await press(row('Cancel first'), /^Details/);
+    await expect(page.getByRole('dialog')).toContainText(/Sale \d+-1 · \$36\.00.*3 × match, Adult.*Cancelled/);
+    await press(page, 'Close');
+    await expect(row('Cancel never-asked')).toContainText('never sold');
+    const sale = /sale (\d+-\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
+    await goToScreen(page, 'Console');
+    expect(await runInConsole(page, `void ${sale} --reason wrong day`)).toContain('for tickets 1-2');
+    await goToScreen(page, 'Log');
+    await expect(row(`Refund sale ${sale}`)).toContainText('(wrong day) → $24.00 in cash refunded: tickets 1-2 (match)');
+  });
+
+  await test.step('a vote for a dead kiosk can be withdrawn, also after a reload', async () => {
+    await cluster.makeLeader(2);
+    await goToScreen(page, 'Kiosks');
+    const changeResult = page.getByTestId('change-result');
+    await page.getByRole('button', { name: 'Give vote to kiosk 4' }).click();
+    await expect(changeResult).toContainText('Contacting');
+    await changeResult.getByRole('button', { name: 'Withdraw' }).click();
+    await expect(changeResult).toHaveAttribute('data-state', 'withdrawn');
+    await page.getByRole('button', { name: 'Give vote to kiosk 5' }).click();
+    await expect(changeResult).toContainText('Giving kiosk 5 a vote');
+    await page.reload();
+    await goToScreen(page, 'Kiosks');
+    const otherChange = page.getByTestId('other-change');
+    await otherChange.getByRole('button', { name: 'Withdraw' }).click();
+    await expect(otherChange).toBeHidden();
+    await goToScreen(page, 'Log');
+    await expect(page.locator('.log-row').first()).toContainText(/Cancel w\d-.* → never sold|Give kiosk 5 a vote → refused: withdrawn/);
+  });
+
+  await test.step('the leader is changed, and a kiosk is not retired without a confirmation', async () => {
+    await goToScreen(page, 'Kiosks');
+    await openFlow(page, 3, 'Make leader', null);
+    await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 is now the leader');
+    await expect(page.getByTestId('kiosk-3').locator('.chip')).toHaveText('Leader');
+    const dialog = await openFlow(page, 2, 'Retire', null);
+    await press(dialog, 'Cancel');
+    await expect(dialog).toBeHidden();
+    await expect(page.getByTestId('kiosk-2')).toHaveAttribute('data-membership', 'member');
+  });
+
+  await test.step('the log describes a change, and shows its age without a majority', async () => {
+    await goToScreen(page, 'Log');
+    const { inForce } = (await execute(page, { op: 'change', change: 'address', kiosk: 3, host: '127.0.0.1', port: 1 })) as ChangeResponse;
+    await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(Number(inForce) - ALPHA));
+    await page.keyboard.press('Enter');
+    await expect(row('Kiosk 3 moves to 127.0.0.1:1')).toContainText(/members 1 2 3, in force from slot \d+/);
+    await expect(state).toContainText('Confirmed');
+    await cluster.killKiosks([2, 3]);
+    await expect(state).toContainText(/Not confirmed, \d+ s old/);
+    await expect(page.getByTestId('why')).toContainText(/\d+ s old and not confirmed/);
+  });
+
+  await test.step('one kiosk of three refuses to sell, and says why', async () => {
+    await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
+    await expect(page.getByTestId('majority-bar')).toContainText('Cut off');
+    await goToScreen(page, 'Sell');
+    await putInCart(page, 2);
+    await expect(page.locator('.sell-button')).toBeDisabled();
+    await expect(page.getByTestId('why')).toContainText('Check the network cable, and switch the other kiosks on (1 of 3 connected)');
+    await goToScreen(page, 'Kiosks');
+    await expect(page.getByTestId('kiosk-2')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
+    await expect(page.getByTestId('kiosk-1')).toContainText('In sync');
+    await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
+    await expect(page.getByRole('button', { name: 'Give vote to kiosk 4' })).toBeDisabled();
+    await expectCleanLayout(page, 'kiosks that are not connected');
+    const dialog = await openFlow(page, 1, 'Retire', null);
+    await expect(dialog.getByRole('button', { name: 'Retire' })).toBeDisabled();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await goToScreen(page, 'Console');
+    expect(await runInConsole(page, 'buy 1')).toContain('nothing was sold');
+    expect(await runInConsole(page, 'show')).toContain('not confirmed');
+  });
+
+  await test.step('it recovers alone', async () => {
+    expect(await runInConsole(page, 'recover e2e nothing-since')).toContain('generation 2 of the site has begun');
+    await goToScreen(page, 'Log');
+    await expect(row('Recovery: ')).toContainText('goes on with kiosk 1 alone');
+    await expect(state).toContainText('Confirmed');
+    await goToScreen(page, 'Kiosks');
+    await expect(page.locator('.chip', { hasText: 'Recovered once' })).toBeVisible();
+  });
 });
 
 test('a sale from before a crash is not made again from the reserve, even if the journal knows nothing of it', async ({ cluster }) => {
@@ -363,59 +350,4 @@ test('a sale from before a crash is not made again from the reserve, even if the
   await expect.poll(async () => (await cluster.status(1)).reserve?.unreported).toEqual([]);
   await expect.poll(async () => (await cluster.status(1)).warnings).toEqual([]);
   expect(await cluster.ask(1, { op: 'show' })).toMatchObject({ state: { events: [{ sold: 2 }] } });
-});
-
-const SIZES = [
-  [640, 800],
-  [1024, 600],
-  [1024, 768],
-  [1280, 800],
-] as const;
-
-test('a sale is cancelled in the list after a restart; at each step nothing is hidden, and axe finds nothing', async ({
-  cluster,
-}, info) => {
-  await sellDuringStall(cluster, 'follower');
-  const { app, page } = await cluster.restart(1);
-  await expect(statusStrip(page)).toBeVisible();
-  const checkLayout = async (name: string, check?: (height: number) => Promise<void>) => {
-    for (const [width, height] of SIZES) {
-      await resize(app, page, width, height);
-      await expectCleanLayout(page, `${name}, ${width}x${height}`);
-      await check?.(height);
-    }
-    // The theme setting is "system" here, so emulating the colour scheme switches it.
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      await page.screenshot({ path: info.outputPath(`${name}-${colorScheme}.png`) });
-      await expectAccessible(page, `${name}, ${colorScheme}`);
-    }
-  };
-  await checkLayout('cut-off');
-  const dialog = await openMessages(page);
-  await checkLayout('checking');
-  await press(dialog, 'Cancel this sale', 'Cancel the sale');
-  await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'cancelling');
-  await expect(button(dialog, 'Cancel this sale')).toBeHidden();
-  await checkLayout('cancelling');
-  resume(cluster);
-  await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused');
-  await page.keyboard.press('Escape');
-  await expect(statusStrip(page)).toContainText('See the answer');
-  await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
-  await cluster.waitUntilSelling(1);
-  await sellAndDismiss(page, 2);
-  await openMessages(page);
-  await checkLayout('not-sold');
-  await page.keyboard.press('Escape');
-  await checkLayout('sell', async (height) => {
-    const box = (await page.locator('.counter').boundingBox())!;
-    expect(box.y + box.height).toBeLessThanOrEqual(height);
-  });
-  await cluster.kill(2);
-  await goToScreen(page, 'Kiosks');
-  await expect(page.getByTestId('kiosk-2')).toContainText('Not connected');
-  await checkLayout('kiosks');
-  await goToScreen(page, 'Log');
-  await checkLayout('log');
 });

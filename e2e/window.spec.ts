@@ -8,21 +8,22 @@ import { buildAppCommand } from './harness/launch';
 import { TestProcess } from './harness/process';
 import { call } from './helpers/api';
 import {
-  eventTile,
   goToScreen,
   HUMAN_PACE,
   openSoloKiosk,
+  press,
   print,
   resultPanel,
   runInConsole,
   scanBarcode,
+  sell,
   sellAndDismiss,
 } from './helpers/clerk';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
 test('the keyboard is enough to sell and print, but a scanner sells nothing; the console answers like the client', async ({ soloSite }) => {
-  const { page } = await openSoloKiosk(soloSite);
+  const { app, page } = await openSoloKiosk(soloSite);
   for (const code of ['QK31A4', '0012345678905', '4A5']) {
     await scanBarcode(page, code);
     await expect(page.getByTestId('cart')).toBeHidden();
@@ -90,6 +91,14 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   await page.keyboard.press('Tab');
   await expect(page.getByRole('status').filter({ hasText: 'stop' })).toBeVisible();
   await expect(page.locator('.console-entry').last()).toBeInViewport();
+
+  await test.step('exit kills the process', async () => {
+    const child = app.process();
+    const exitSignal = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
+    await field.fill('exit');
+    await page.keyboard.press('Enter').catch(() => undefined);
+    expect(await exitSignal).toBe('SIGKILL');
+  });
 });
 
 const RESUME_TITLE = 'a leader that slept checks whether it still leads; a data folder has one window; an uncaught error ends the process';
@@ -120,57 +129,70 @@ test(RESUME_TITLE, onlyInElectron('it is about the main process and its window')
   expect(await exitCode).toBe(70);
 });
 
-const THREADS_TITLE = 'a kiosk sells while the main thread is blocked, and an uncaught error in its own thread ends the process';
-test(THREADS_TITLE, onlyInElectron('it is about the threads of the main process'), async ({ soloSite }, info) => {
-  const { app } = await openSoloKiosk(soloSite);
-  const flagFile = info.outputPath('blocked');
-  const blockingCall = app.evaluate((_electron, file) => {
-    const fs = process.getBuiltinModule('node:fs');
-    fs.writeFileSync(file, '');
-    while (fs.existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
-  }, flagFile);
-  await expect.poll(() => existsSync(flagFile)).toBe(true);
-  expect(await soloSite.ask(1, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
-  rmSync(flagFile);
-  await blockingCall;
+const THREADS_TITLE = 'a kiosk outlasts a hanging disk and a blocked main thread, but an uncaught error in its own thread ends the process';
+test(THREADS_TITLE, onlyInElectron('it is about the threads and signals of Electron'), async ({ soloSite }, info) => {
+  const { app, page } = await openSoloKiosk(soloSite);
+
+  await test.step('an action that waits for the disk says so, and ends when the disk answers', async () => {
+    await runInKioskThread(app, () => {
+      const { promises } = process.getBuiltinModule('node:fs');
+      const { rename } = promises;
+      const repairSignal = process.getBuiltinModule('node:events').once(process, 'disk-repaired');
+      promises.rename = (from, to) => repairSignal.then(() => rename(from, to));
+    });
+    await sell(page, 1);
+    await expect(page.getByTestId('write_stalled')).toContainText('The disk does not answer');
+    await runInKioskThread(app, () => (process as NodeJS.EventEmitter).emit('disk-repaired'));
+    await expect(resultPanel(page)).toContainText('Ticket 1');
+    await expect(page.getByTestId('write_stalled')).toBeHidden();
+  });
+
+  await test.step('a tool that a signal ends does not report success', async () => {
+    const command = buildAppCommand(['--tool', 'client', ...soloSite.kioskArgs(1)]);
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
+      const tool = new TestProcess(command, { input: null, env: { ...process.env, QUORUM_HOME: soloSite.folder } });
+      tool.type('status');
+      expect(await tool.waitForLine(/kiosk 1 is /), tool.stderr).not.toBeNull();
+      // Windows has no signals, and kills the process.
+      expect([130, signal]).toContain(await tool.end(signal));
+    }
+  });
+
+  await test.step('the kiosk sells while the main thread is blocked', async () => {
+    const flagFile = info.outputPath('blocked');
+    const blockingCall = app.evaluate((_electron, file) => {
+      const fs = process.getBuiltinModule('node:fs');
+      fs.writeFileSync(file, '');
+      while (fs.existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+    }, flagFile);
+    await expect.poll(() => existsSync(flagFile)).toBe(true);
+    expect(await soloSite.ask(1, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
+    rmSync(flagFile);
+    await blockingCall;
+  });
 
   const exitCode = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await runInKioskThread(app, () => setImmediate(() => void Promise.reject(new Error('nobody caught this')))).catch(() => undefined);
   expect(await exitCode).toBe(70);
 });
 
-test('a tool that a signal ends does not report success', onlyInElectron('Electron handles the signal'), async ({ soloSite }) => {
-  await openSoloKiosk(soloSite);
-  const command = buildAppCommand(['--tool', 'client', ...soloSite.kioskArgs(1)]);
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-    const tool = new TestProcess(command, { input: null, env: { ...process.env, QUORUM_HOME: soloSite.folder } });
-    tool.type('status');
-    expect(await tool.waitForLine(/kiosk 1 is /), tool.stderr).not.toBeNull();
-    // Windows has no signals, and kills the process.
-    expect([130, signal]).toContain(await tool.end(signal));
-  }
-});
-
-test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ soloSite }) => {
-  const { app, page } = await openSoloKiosk(soloSite);
-  await sellAndDismiss(page, 1);
-  await page.reload();
-  await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
-  const child = app.process();
-  const exitSignal = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
-  await goToScreen(page, 'Console');
-  await page.getByRole('textbox', { name: 'Command' }).fill('exit');
-  await page.keyboard.press('Enter').catch(() => undefined);
-  expect(await exitSignal).toBe('SIGKILL');
-});
-
-test('an installed app has no slow motion, even with the demo’s site file and switch', async ({ soloSite }) => {
-  await soloSite.editSite((site) => ({ ...site, demo: true }));
-  await writeFile(path.join(soloSite.siteFolder, SLOW_MOTION_FILE), '');
-  const { page } = await soloSite.open(1, ['--installed']);
-  await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
-  await call(page, 'setSlowMotion', 'on');
-  expect(await call(page, 'view')).toMatchObject({ isSlowMotion: false });
-  await soloSite.restart(1);
-  expect(await call(soloSite.page(1), 'view')).toMatchObject({ isSlowMotion: true });
-});
+test(
+  'an installed app has no slow motion, even with the demo’s site file and switch; a text size outlasts a restart',
+  onlyInElectron('it zooms the window'),
+  async ({ soloSite }) => {
+    await soloSite.editSite((site) => ({ ...site, demo: true }));
+    await writeFile(path.join(soloSite.siteFolder, SLOW_MOTION_FILE), '');
+    const { page } = await soloSite.open(1, ['--installed']);
+    await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
+    await call(page, 'setSlowMotion', 'on');
+    expect(await call(page, 'view')).toMatchObject({ isSlowMotion: false });
+    await press(page, /^Demo clerk/, /^Language and appearance/);
+    const sizes = page.getByRole('group', { name: 'Text size' }).locator('label');
+    await expect(sizes.first()).toHaveText('100%');
+    await sizes.nth(1).click();
+    await page.waitForFunction(() => Math.abs(devicePixelRatio - 1.1) < 0.001);
+    const restarted = await soloSite.restart(1);
+    expect(await call(restarted.page, 'view')).toMatchObject({ isSlowMotion: true });
+    await restarted.page.waitForFunction(() => Math.abs(devicePixelRatio - 1.1) < 0.001);
+  },
+);
