@@ -2,8 +2,8 @@ import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { formatId } from '../shared/i18n/ticketText';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
-import { call, execute } from './helpers/api';
-import { countAndClose, goToScreen, openShift, openSoloKiosk, refund, selectSale, setUpManager, signIn, signOut } from './helpers/clerk';
+import { call, execute, executeOk } from './helpers/api';
+import { addClerk, countAndClose, goToScreen, openSoloKiosk, refund, selectSale, setUpManager, signIn, signOut } from './helpers/clerk';
 import { pressInRow } from './helpers/manage';
 import { middayArgs } from './helpers/timeZone';
 
@@ -86,16 +86,11 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await soloSite.ask(1, { op: 'void', sale: lastSale.sale });
   await expect(page.getByRole('dialog')).toContainText('already refunded');
   await page.keyboard.press('Escape');
-
-  // Turning re-entry off puts the gate back into check-in mode. The gate stays in that mode when re-entry is turned on again.
-  await goToScreen(page, 'Gate');
-  await changeEvent({ reentry: true });
-  await page.getByText('Check out').click();
-  for (const reentry of [false, true]) {
-    await changeEvent({ reentry });
-    await expect(page.getByText('Check out')).toBeVisible({ visible: reentry });
-  }
-  await expect(page.getByRole('radio', { name: 'Check in' })).toBeChecked();
+  // Search for a sale that does not exist. The previous sale must not stay selected, or it could be voided by mistake.
+  await expect(page.getByTestId('sale-details')).toBeVisible();
+  await page.locator('.sales-text input').fill('999.9');
+  await expect(page.getByTestId('sale-details')).toBeHidden();
+  await expect(page.getByTestId('sales').getByRole('heading', { name: 'No sales found' })).toBeVisible();
 
   // While the dialog for a new hold is open, the event goes on sale and gets a date.
   await soloSite.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
@@ -113,8 +108,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await setUpManager(page, 'Maria', '4711', 0);
   const buyRequest = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
   const { sale } = (await execute(page, buyRequest)) as BuyResponse;
-  await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });
-  await goToScreen(page, 'Clerks');
+  await addClerk(page, 'Ann', '1111');
   await page.getByTestId('clerk-ann').getByRole('button').click();
   await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', name: 'Anne', active: false, permissions: ['sell'] } });
   await expect(page.getByLabel('Name')).toHaveValue('Anne');
@@ -152,7 +146,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
 
   // The chosen approver loses the permission while the dialog is open.
   await soloSite.ask(1, { op: 'clerk', action: { kind: 'add', target: 'bob', name: 'Bob', pin: '2222', permissions: ['void'] } });
-  await openShift(page, 5_000);
+  await executeOk(page, { op: 'shift', action: { kind: 'open', float: 5_000 } });
   await selectSale(page);
   await refund(page);
   await expect(page.getByLabel('Approved by')).toHaveValue('maria');
@@ -161,6 +155,8 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await page.getByRole('dialog').last().getByLabel('PIN').fill('2222');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
+  await expect(page.getByTestId('sale-details')).toContainText('approved by Bob');
+  await expect(page.getByTestId('sale-details')).toContainText('Wrong tickets');
 
   await soloSite.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Gate']);

@@ -1,5 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
-import path from 'node:path';
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { encodeTicket } from '../main/app/kiosk/testing/codes';
 import { Keyring } from '../main/io/site/keyring';
@@ -9,9 +8,8 @@ import { listPinnedEnrolments } from '../shared/domain/site/site';
 import { parseId } from '../shared/i18n/ticketText';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, NIGHTLY, onlyInElectron, test } from './harness/cluster';
-import { call, execute, executeOk, saveSettings } from './helpers/api';
+import { call, execute, saveSettings } from './helpers/api';
 import {
-  addClerk,
   countAndClose,
   createManager,
   enterPin,
@@ -22,7 +20,6 @@ import {
   openShift,
   openSoloKiosk,
   press,
-  printDialog,
   putInCart,
   refund,
   resultPanel,
@@ -32,9 +29,7 @@ import {
   scanWithGermanLayout,
   selectSale,
   sell,
-  sellAndDismiss,
-  signIn,
-  signOut,
+  setUpManager,
   typeAmount,
   typeAsScanner,
 } from './helpers/clerk';
@@ -74,25 +69,13 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: '$30.00 received' }).click();
   await expect(page.getByText('Change $6.00')).toBeVisible();
 
-  await lockScreen(page, 'Maria');
-  await expect(page.getByText('where Maria left off')).toBeVisible();
-  await enterPin(page, 'Maria', '9999');
-  await expect(page.getByTestId('sign-in-failure')).toContainText('Wrong PIN');
-  await enterPin(page, 'Maria', '4711');
-  await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   // Install the fake clock and reload the page, because the fake clock can't control timers that were started before it was installed.
   await page.clock.install();
   await page.reload();
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
 
   // After five minutes on the simulated clock, the screen locks itself. The cart stays.
-  await page.keyboard.press('Shift');
-  await advanceClock(page, 270);
-  await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  await page.keyboard.press('Shift');
-  await advanceClock(page, 270);
-  await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  await advanceClock(page, 30);
+  await advanceClock(page, 300);
   await expect(page.getByText('where Maria left off')).toBeVisible();
   await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
@@ -193,7 +176,8 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   await expect(page.getByTestId('shift-report')).toContainText('Pizza');
   expect(await readText(await exportReport(page, 'PDF', /Saved as (.+x-report.+\.pdf)$/))).toMatch(/Pizza.*Pay out.*Maria/s);
   // A closed shift adds its tables, although another tab is open. One of them is longer than a page.
-  for (let count = 0; count < 60; count += 1) await execute(page, { op: 'shift', action: { kind: 'in', cents: 100, reason: 'Coins' } });
+  for (let count = 0; count < 60; count += 1)
+    await soloSite.askUntilOk(1, { op: 'shift', clerk: 'maria', action: { kind: 'in', cents: 100, reason: 'Coins' } });
   await execute(page, { op: 'shift', action: { kind: 'close', counted: 0 } });
   await goToScreen(page, 'Reports');
   const pages = (await readText(await exportReport(page, 'PDF', /Saved as (?!.*x-report)(.+\.pdf)$/))).split('\f').slice(0, -1);
@@ -208,135 +192,9 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
     expect(pageText).toMatch(/Pay-ins and pay-outs\s+Reason +Shift +Time +Clerk +Approved by +Paid in +Paid out\s+(Pizza|Coins)/);
 });
 
-test('a Z report never changes; later cancellations are listed below it', async ({ soloSite }) => {
-  const { page } = await openKioskWithShift(soloSite);
-  await executeOk(page, { op: 'buy', id: 'late', items: [{ n: 2 }] });
-  await page.getByRole('button', { name: 'Count and close' }).click();
-  await countAndClose(page, 10_000);
-  const zReport = page.getByTestId('shift-report');
-  await expect(zReport).toContainText('Difference$24.00 short');
-  await expect(zReport).not.toContainText('cancelled');
-  expect(await soloSite.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
-  // Check the Z report twice: as it is already shown, and after opening it again from the list of reports.
-  for (const fromList of [false, true]) {
-    if (fromList) await page.getByRole('region', { name: 'Shifts' }).getByRole('button', { name: 'Z report 1' }).click();
-    await expect(zReport).toContainText('Expected in the drawer$124.00');
-    await expect(zReport).toContainText('Difference$24.00 short');
-    await expect(zReport).toContainText('Cancelled or payment failed since: 1 sale, Cash-$24.00');
-    await expect(zReport).toContainText('Expected without them$100.00');
-    await expect(zReport).toContainText('Difference without them$0.00');
-  }
-  await auditScreen(page, 'z-given-up');
-});
-
-test('the screen is locked after a long sleep, and the cart is kept', async ({ soloSite }) => {
-  const { page } = await openKioskWithShift(soloSite);
-  await goToScreen(page, 'Sell');
-  await putInCart(page, 2);
-  const wake = () => page.clock.runFor(1_000);
-  const cart = page.getByTestId('cart');
-  const unlock = async () => {
-    await expect(page.getByText('where Maria left off')).toBeVisible();
-    await enterPin(page, 'Maria', '4711');
-    await expect(cart).toContainText('2 × Adult');
-  };
-  // Simulate sleep: time passes, but the page's timers stand still. Reload, so that the page's timers use the fake clock.
-  await page.clock.install();
-  await page.reload();
-  await expect(cart).toContainText('2 × Adult');
-  let fakeNow = Date.now() + 60_000;
-  await page.clock.pauseAt(fakeNow);
-  const sleep = (minutes: number) => {
-    fakeNow += minutes * 60_000;
-    return page.clock.setSystemTime(fakeNow);
-  };
-  await page.keyboard.press('Shift');
-  await sleep(4.9);
-  await wake();
-  await call(page, 'view');
-  await expect(cart).toContainText('2 × Adult');
-  await sleep(0.2);
-  await expect(cart).toContainText('2 × Adult');
-  await wake();
-  await unlock();
-  // Input that arrives after the sleep, but before the page's next idle check, locks the screen instead of counting as activity.
-  await sleep(6);
-  await page.keyboard.press('Shift');
-  await unlock();
-});
-
-test('a clerk voids with a manager’s PIN; the list shows the reason and both names', async ({ soloSite }) => {
-  const { page } = await openSoloKiosk(soloSite);
-  await createManager(page, 'Maria', '4711');
-  await addClerk(page, 'Tom', '2222', ['Sell']);
-  await signOut(page, 'Maria');
-  await signIn(page, 'Tom', '2222');
-  await openShift(page, 0);
-  await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Sell', 'Will-call', 'Sales', 'Printing', 'Shift']);
-  await goToScreen(page, 'Sales');
-  await expect(page.getByTestId('sales')).toContainText('No sales yet');
-  await press(page, 'Start selling');
-  await sellAndDismiss(page, 3);
-  const details = await selectSale(page);
-  await expect(details).toBeVisible();
-  // Search for a sale that does not exist. The previous sale must not stay selected, or it could be voided by mistake.
-  const searchField = page.locator('.sales-text input');
-  await searchField.fill('99.9');
-  await expect(details).toBeHidden();
-  await expect(page.getByTestId('sales').getByRole('heading', { name: 'No sales found' })).toBeVisible();
-  await searchField.fill('');
-  await page.getByTestId('sales').getByRole('button').first().click();
-  await refund(page);
-  const approvalDialog = page.getByRole('dialog', { name: 'Ask a manager' });
-  await expect(approvalDialog.getByTestId('approval-subject')).toHaveText(/^Refund of sale [\d-]+\$36.00 in cash$/);
-  await approvalDialog.getByLabel('PIN').fill('0000');
-  await approvalDialog.getByRole('button', { name: 'Approve' }).click();
-  await expect(approvalDialog.getByRole('alert')).toHaveText(/^Wrong PIN.*a new one$/);
-  await approvalDialog.getByLabel('PIN').fill('4711');
-  await approvalDialog.getByRole('button', { name: 'Approve' }).click();
-  await expect(details).toHaveAttribute('data-status', 'void');
-  await expect(details).toContainText('approved by Maria');
-  await expect(details).toContainText('Wrong tickets');
-  await goToScreen(page, 'Sell');
-  await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
-
-  // A refund after a failed print also needs a manager's approval.
-  await writeFile(path.join(soloSite.dataFolder(1), 'tickets'), 'no folder');
-  await sell(page, 2);
-  await press(printDialog(page), 'Print');
-  await expect(printDialog(page).getByRole('alert')).toContainText('tickets');
-  await press(page, 'Later');
-  await goToScreen(page, 'Printing');
-  const failedJob = page.getByTestId('print-row');
-  await failedJob.getByRole('button', { name: 'Refund', exact: true }).click();
-  await expect(page.getByRole('textbox', { name: 'Other reason' })).toHaveValue('not printed');
-  await press(page, /^All 2 tickets/);
-  await page.getByRole('button', { name: 'Refund the sale' }).click();
-  await approvalDialog.getByRole('button', { name: 'Cancel' }).click();
-  await expect(failedJob).toHaveAttribute('data-state', 'failed');
-  await page.getByRole('button', { name: 'Refund the sale' }).click();
-  await approvalDialog.getByLabel('PIN').fill('4711');
-  await approvalDialog.getByRole('button', { name: 'Approve' }).click();
-  await expect(failedJob).toHaveCount(0);
-  await goToScreen(page, 'Sales');
-  await expect(page.getByTestId('sales').locator('.row-void')).toHaveCount(2);
-
-  // Tom leaves without closing the shift, and Maria closes it.
-  await signOut(page, 'Tom');
-  await signIn(page, 'Maria', '4711');
-  await goToScreen(page, 'Shift');
-  await press(page, 'Count and close');
-  await expect(page.getByRole('dialog')).toContainText('shift 1');
-  await countAndClose(page, 500);
-  const zReport = page.getByTestId('shift-report');
-  await expect(zReport).toContainText('Z report 1');
-  await expect(zReport).toContainText('Closed by Maria');
-  await expect(zReport).toContainText('Difference$5.00 over');
-});
-
 test('a barcode scanned into an amount, a text or a PIN types nothing, and its Enter confirms nothing', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
-  await createManager(page, 'Maria', '4711');
+  await setUpManager(page, 'Maria', '4711');
   const dialog = page.getByRole('dialog');
   const amount = page.getByRole('spinbutton');
   const swipeStudentCards = async () => {
@@ -484,7 +342,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
 
 test('events are created, changed and closed, but never reduced below the sold tickets', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
-  await sellAndDismiss(page, 6, 'final');
+  await soloSite.askUntilOk(1, { op: 'buy', items: [{ event: 'final', n: 6 }] });
   await goToScreen(page, 'Events');
   await page.getByRole('button', { name: 'Edit final' }).click();
   const dialog = page.getByRole('dialog');

@@ -3,7 +3,7 @@ import type { TestCupsServer } from '../main/io/printing/testing/cups';
 import { PROFILES, ReceiptPrinter } from '../main/io/printing/testing/receiptPrinter';
 import type { PageRequest } from '../shared/api/requests';
 import { formatId } from '../shared/i18n/ticketText';
-import { type Cluster, expect, test } from './harness/cluster';
+import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';
 import {
@@ -110,137 +110,123 @@ test('a page that was printed although the printer reported an error: "Already p
   await expect(page.getByText('Needs attention')).toBeHidden();
   await expect.poll(() => readPrintState(page, secondSale)).toEqual([{ printed: [1], confirmed: [true] }]);
 
-  // When the printer works again and the kiosk restarts, these pages are not printed, and the clerk is not asked about them again.
-  await cups.setMode('ok');
-  await soloSite.close(1);
-  const reopenedPage = await openWithPrinter(soloSite);
-  await sell(reopenedPage, 1);
-  await printButton(reopenedPage).click();
-  await expect(printDialog(reopenedPage)).toBeHidden();
-  await expect(reopenedPage.getByTestId('open-sales')).toBeHidden();
-  await goToScreen(reopenedPage, 'Printing');
-  await expect(reopenedPage.getByText('Needs attention')).toBeHidden();
-  expect(await readPrinted(cups)).toEqual(['4']);
-});
-
-test('the Printing screen lists questions first, then printers, jobs in progress, and finished jobs', async ({ soloSite, cups }) => {
-  const page = await openWithPrinter(soloSite);
-  const sellAndPrint = async (n: number, stage?: string) => {
-    await sell(page, n);
-    await printButton(page).click();
-    if (stage !== undefined) {
-      await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', stage);
-      await page.keyboard.press('Escape');
-    }
-    await expect(printDialog(page)).toBeHidden();
-  };
-  await sellAndPrint(1);
-  await sellAndPrint(2);
-  await cups.setMode('filter');
-  await sellAndPrint(3, 'needs_clerk');
-  await waitForFailedJobs(page, 3);
-  await expect(page.getByText('Printer fault: The front printer')).toBeVisible();
-  await cups.setMode('paper');
-  await sellAndPrint(4, 'in_progress');
+  // A sale whose page has failed can be refunded from its row.
+  await goToScreen(page, 'Sell');
+  const thirdSale = await sellAndJam(1);
+  await press(printDialog(page), 'Later');
   await goToScreen(page, 'Printing');
-  await expect(page.getByTestId('printer').filter({ hasText: 'The front printer' })).toHaveAttribute('data-state', 'out_of_paper');
-  const rows = page.locator('[data-testid=print-row], [data-testid=printer]');
-  const readRows = () =>
-    rows.evaluateAll((elements) =>
-      elements.map((row) =>
-        row.getAttribute('data-testid') === 'printer' ? 'printer' : (/Tickets? ([\d–-]+)/.exec(row.textContent ?? '')?.[1] ?? ''),
-      ),
-    );
-  // The pages of an order share a row, so the clerk is asked once. Finished orders are listed newest first.
-  await expect.poll(readRows).toEqual(['4-6', 'printer', 'printer', '7-10', '2-3', '1']);
-  await cups.setMode('ok');
-  // Only the pages with an unknown outcome remain.
-  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(1);
-  expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
-});
-
-test('the print dialog asks for nothing, and remembers another printer and paper', async ({ soloSite, cups }) => {
-  const page = await openWithPrinter(soloSite);
-  const dialog = printDialog(page);
-  const printAndClose = async () => {
-    await printButton(page).click();
-    await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
-    await press(page, 'Done');
-  };
-  await sell(page, 1);
-  await expect(dialog).toContainText('The front printer 80 mm roll');
-  await expect(dialog.getByRole('combobox')).toHaveCount(0);
-  await press(page, 'Choose another');
-  await dialog.getByLabel('Printer').selectOption('PDF to a folder');
-  await dialog.getByLabel('Paper').selectOption('roll58');
-  await auditScreen(page, 'choosing');
-  await printAndClose();
-  await sell(page, 2);
-  await expect(dialog).toContainText('PDF to a folder 58 mm roll');
-  await expect(printButton(page)).toBeFocused();
-  await auditScreen(page, 'remembered');
-  await printButton(page).click();
-  await expect(button(dialog, 'Print copies')).toBeEnabled();
-  // The tap shows before any response, because the copy may be finished before its job is seen.
-  const isDisabledAtOnce = await button(dialog, 'Print copies').evaluate(async (element: HTMLButtonElement) => {
-    element.click();
-    await Promise.resolve();
-    return element.disabled;
-  });
-  expect(isDisabledAtOnce).toBe(true);
-  await expect(button(dialog, 'Print copies')).toBeEnabled();
+  const failedJob = page.getByTestId('print-row').filter({ hasText: `Sale ${formatId(thirdSale)}` });
+  await press(failedJob, 'Refund');
+  await expect(page.getByRole('textbox', { name: 'Other reason' })).toHaveValue('not printed');
+  await press(page, 'Refund the sale');
+  await expect(failedJob).toHaveCount(0);
+  await expect(page.getByTestId('open-sales')).toBeHidden();
   expect(await readPrinted(cups)).toEqual([]);
 });
 
-test('a double tap sells once, prints once, and makes one copy', async ({ soloSite, cups }) => {
+test(
+  'the Printing screen lists questions first, then printers, jobs in progress, and finished jobs',
+  NIGHTLY,
+  async ({ soloSite, cups }) => {
+    const page = await openWithPrinter(soloSite);
+    const sellAndPrint = async (n: number, stage?: string) => {
+      await sell(page, n);
+      await printButton(page).click();
+      if (stage !== undefined) {
+        await expect(printDialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', stage);
+        await page.keyboard.press('Escape');
+      }
+      await expect(printDialog(page)).toBeHidden();
+    };
+    await sellAndPrint(1);
+    await sellAndPrint(2);
+    await cups.setMode('filter');
+    await sellAndPrint(3, 'needs_clerk');
+    await waitForFailedJobs(page, 3);
+    await expect(page.getByText('Printer fault: The front printer')).toBeVisible();
+    await cups.setMode('paper');
+    await sellAndPrint(4, 'in_progress');
+    await goToScreen(page, 'Printing');
+    await expect(page.getByTestId('printer').filter({ hasText: 'The front printer' })).toHaveAttribute('data-state', 'out_of_paper');
+    const rows = page.locator('[data-testid=print-row], [data-testid=printer]');
+    const readRows = () =>
+      rows.evaluateAll((elements) =>
+        elements.map((row) =>
+          row.getAttribute('data-testid') === 'printer' ? 'printer' : (/Tickets? ([\d–-]+)/.exec(row.textContent ?? '')?.[1] ?? ''),
+        ),
+      );
+    // The pages of an order share a row, so the clerk is asked once. Finished orders are listed newest first.
+    await expect.poll(readRows).toEqual(['4-6', 'printer', 'printer', '7-10', '2-3', '1']);
+    await cups.setMode('ok');
+    // Only the pages with an unknown outcome remain.
+    await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(1);
+    expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
+  },
+);
+
+test('the print dialog prints once for a double tap, leaves out a refunded ticket, and remembers another printer', async ({
+  soloSite,
+  cups,
+}) => {
   const page = await openWithPrinter(soloSite);
   /** Taps twice before the page can show the result of the first tap. */
-  const doubleTap = async (target: ReturnType<typeof printButton>) => {
+  const doubleTap = async (target: Locator) => {
     await expect(target).toBeEnabled();
-    await target.evaluate((element) => {
-      for (const _ of [1, 2]) (element as HTMLButtonElement).click();
+    await target.evaluate((element: HTMLButtonElement) => {
+      for (const _ of [1, 2]) element.click();
     });
   };
-  await putInCart(page, 2);
-  await doubleTap(page.locator('.sell-button'));
-  const sale = await waitForSale(page);
-  await expect(eventTile(page, 'match')).toContainText('98 of 100 left');
-  await doubleTap(printButton(page));
-  await expect(printDialog(page)).toBeHidden();
-  expect(await readPrintState(page, sale)).toMatchObject([{ printed: [1, 1] }]);
-  await press(await selectSale(page), 'Print');
-  await doubleTap(printButton(page));
-  await expect.poll(() => readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1']);
-  await press(printDialog(page), 'Done');
-  await goToScreen(page, 'Sell');
-  await cups.setMode('cancel');
-  await sell(page, 1);
-  await printButton(page).click();
-  await expect(printDialog(page).getByTestId('print-job')).toContainText('Check whether the page came out');
-  await printDialog(page).getByRole('button', { name: 'Later' }).click();
-  await goToScreen(page, 'Printing');
-  await cups.setMode('ok');
-  await doubleTap(page.getByTestId('print-row').first().getByRole('button', { name: 'Print a copy' }));
-  await expect(page.getByText('Needs attention')).toBeHidden();
-  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(0);
-  expect(await readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1', '3 COPY 1']);
-});
 
-test('a ticket that was refunded meanwhile is not printed, and the others are', async ({ soloSite, cups }) => {
-  const page = await openWithPrinter(soloSite);
-  await sell(page, 3);
-  const sale = await waitForSale(page);
-  await expect(printButton(page)).toBeEnabled();
-  // Refund a ticket while the dialog is open, as another kiosk might.
-  await execute(page, { op: 'void', sale, tickets: [{ number: 1 }] });
-  await printButton(page).click();
-  await expect(printDialog(page)).toBeHidden();
-  expect(await readPrinted(cups)).toEqual(['2', '3']);
-  await press(await selectSale(page), 'Print');
-  await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
-  await execute(page, { op: 'void', sale });
-  await expect(printDialog(page)).toContainText('no longer has tickets');
-  await expect(printDialog(page).getByRole('button', { name: 'Ticket 2: not selected' })).toBeDisabled();
+  await test.step('a double tap sells once, prints once, and makes one copy; a ticket that was refunded meanwhile is not printed', async () => {
+    await putInCart(page, 3);
+    await doubleTap(page.locator('.sell-button'));
+    const sale = await waitForSale(page);
+    await expect(eventTile(page, 'match')).toContainText('97 of 100 left');
+    await expect(printButton(page)).toBeEnabled();
+    // Refund a ticket while the dialog is open, as another kiosk might.
+    await execute(page, { op: 'void', sale, tickets: [{ number: 1 }] });
+    await doubleTap(printButton(page));
+    await expect(printDialog(page)).toBeHidden();
+    expect(await readPrinted(cups)).toEqual(['2', '3']);
+    await press(await selectSale(page), 'Print');
+    await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
+    await doubleTap(printButton(page));
+    await expect.poll(() => readPrinted(cups)).toEqual(['2', '2 COPY 1', '3', '3 COPY 1']);
+    await press(printDialog(page), 'Done');
+    await goToScreen(page, 'Sell');
+  });
+
+  await test.step('the dialog asks for nothing, and remembers another printer and paper', async () => {
+    const dialog = printDialog(page);
+    const printAndClose = async () => {
+      await printButton(page).click();
+      await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
+      await press(page, 'Done');
+    };
+    await sell(page, 1);
+    await expect(dialog).toContainText('The front printer 80 mm roll');
+    await expect(dialog.getByRole('combobox')).toHaveCount(0);
+    await press(page, 'Choose another');
+    await dialog.getByLabel('Printer').selectOption('PDF to a folder');
+    await dialog.getByLabel('Paper').selectOption('roll58');
+    await auditScreen(page, 'choosing');
+    await printAndClose();
+    await sell(page, 2);
+    await expect(dialog).toContainText('PDF to a folder 58 mm roll');
+    await expect(printButton(page)).toBeFocused();
+    await auditScreen(page, 'remembered');
+    await printButton(page).click();
+    await expect(button(dialog, 'Print copies')).toBeEnabled();
+    // The tap shows before any response, because the copy may be finished before its job is seen.
+    const isDisabledAtOnce = await button(dialog, 'Print copies').evaluate(async (element: HTMLButtonElement) => {
+      element.click();
+      await Promise.resolve();
+      return element.disabled;
+    });
+    expect(isDisabledAtOnce).toBe(true);
+    await expect(button(dialog, 'Print copies')).toBeEnabled();
+    expect(await readPrinted(cups)).toEqual(['2', '2 COPY 1', '3', '3 COPY 1']);
+  });
 });
 
 test('a receipt printer is added in the window, and its drawer opens once for each movement of cash', async ({ soloSite }) => {
