@@ -1,7 +1,8 @@
 import { mkdir, readdir, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from './harness/cluster';
-import { countAndClose, goToScreen, openKioskWithShift, press, resize } from './helpers/clerk';
+import { executeOk } from './helpers/api';
+import { openKioskWithShift, press, resize } from './helpers/clerk';
 import { confirmSheetKept, enterManagerPin } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
 
@@ -17,6 +18,9 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await auditScreen(page, 'backups-none');
   await press(dialog, 'Choose a place');
   await enterManagerPin(page, '4711');
+  await expect(page.getByTestId('sheet-backupCode')).toHaveText(/^(\w{5}-){3}\w{5}$/);
+  await expect(dialog).toContainText('Copy the sheet by hand');
+  await expect(dialog.getByRole('button', { name: 'Print the sheet' })).toBeHidden();
   await confirmSheetKept(page);
   await expect(dialog).toContainText('stick');
   await auditScreen(page, 'backups-drives');
@@ -31,21 +35,10 @@ test('a manager chooses a place once, and a closed shift is backed up there', as
   await expect(dialog).toContainText('on this kiosk’s own disk');
   await expect(page.getByTestId('backup')).toHaveCount(0);
 
-  await press(dialog, 'Emergency sheet');
-  await enterManagerPin(page, '4711');
-  await expect(page.getByTestId('sheet-backupCode')).toHaveText(/^(\w{5}-){3}\w{5}$/);
-  await expect(dialog).toContainText('Copy the sheet by hand');
-  await expect(dialog.getByRole('button', { name: 'Print the sheet' })).toBeHidden();
-  await auditScreen(page, 'backups-sheet');
-  await press(dialog, 'Close', 'Close');
-  await goToScreen(page, 'Shift');
-  await press(page, 'Count and close');
-  await countAndClose(page, 10_000);
+  await executeOk(page, { op: 'shift', action: { kind: 'close', counted: 10_000 } });
   const isBackup = expect.stringMatching(/\.backup$/);
   await expect.poll(() => readdir(path.join(stick, 'quorum-kiosk-backups'))).toEqual([isBackup, isBackup]);
 
-  await goToScreen(page, 'Kiosks');
-  await press(page, 'Backups');
   await expect(dialog).not.toContainText('being made');
   await rename(stick, `${stick}-unplugged`);
   await press(dialog, 'Back up now');

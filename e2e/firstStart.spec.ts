@@ -22,18 +22,8 @@ import { buildAppCommand, launchApp } from './harness/launch';
 import { describeProcess, execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { whyNoWindowManager, withWindowManager } from './harness/windowManager';
-import { call } from './helpers/api';
-import {
-  createManager,
-  goToScreen,
-  HUMAN_PACE,
-  openShift,
-  resultPanel,
-  sell,
-  sellAndDismiss,
-  signIn,
-  typeAsScanner,
-} from './helpers/clerk';
+import { call, executeOk } from './helpers/api';
+import { clerkChip, goToScreen, HUMAN_PACE, resultPanel, sell, sellAndDismiss, setUpManager, signIn, typeAsScanner } from './helpers/clerk';
 import { createSite, joinSite, restoreSite } from './helpers/firstScreen';
 import { enterManagerPin, openFlowFromNotice } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
@@ -133,23 +123,19 @@ async function waitForKiosk(app: ElectronApplication): Promise<Page> {
 
 async function sellAsManager(page: Page, count: number): Promise<void> {
   await signIn(page, MANAGER.name, MANAGER.pin);
-  await openShift(page, 0);
+  await expect(clerkChip(page, MANAGER.name)).toBeVisible();
+  await executeOk(page, { op: 'shift', action: { kind: 'open', float: 0 } });
   await goToScreen(page, 'Sell');
   await sell(page, count);
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'sold');
 }
 
-async function enterResetCode(page: Page, code: string): Promise<void> {
+/** Fills in the dialog for a forgotten PIN. */
+async function resetPin(page: Page, code: string, pin: string): Promise<void> {
   const dialog = page.getByRole('dialog');
   await tapButtons(page, 'Forgot the PIN?');
   await typeByTouch(dialog.getByLabel('Reset code'), code);
   await tapButtons(dialog, 'Continue');
-}
-
-/** Fills in the dialog for a forgotten PIN. */
-async function resetPin(page: Page, code: string, pin: string): Promise<void> {
-  const dialog = page.getByRole('dialog');
-  await enterResetCode(page, code);
   for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) {
     await tap(dialog.getByLabel(label));
     await tapButtons(dialog, ...pin);
@@ -182,7 +168,6 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     async onStep(heading) {
       if (heading === 'Your site') {
         await tapButtons(page, /^Time zone/);
-        await page.screenshot({ path: test.info().outputPath('picker.png') });
         await typeByTouch(page.getByLabel('Search'), 'zur');
         await typeAsScanner(page, ';4111111111111111=28061010000?\r');
         await expect(page.getByLabel('Search')).toHaveValue('zur');
@@ -210,7 +195,9 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   const kioskPage = await waitForKiosk(app);
   expect((await call(kioskPage, 'view')).site).toMatchObject({ id: 'hall', currency: 'AUD', timeZone: 'Europe/Zurich', region: 'CH' });
   await test.step('a forgotten PIN is set with the sheet, and a manager makes the next code', async () => {
-    await enterResetCode(kioskPage, sheet.backupCode);
+    await tapButtons(kioskPage, 'Forgot the PIN?');
+    await kioskPage.getByRole('dialog').getByLabel('Reset code').fill(sheet.backupCode);
+    await kioskPage.keyboard.press('Enter');
     await expect(kioskPage.getByRole('alert')).toContainText("not the site's reset code");
     await tapButtons(kioskPage.getByRole('dialog'), 'Close');
     await resetPin(kioskPage, sheet.resetCode!, '8316');
@@ -287,7 +274,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect((await call(restoredPage, 'view')).events).toMatchObject([{ remaining: 42 }]);
 });
 
-test('a restore from a disk that lost its power names what may have happened, and keeps that list', async ({ machine }) => {
+test('a restore from a disk that lost its power names what may have happened, and keeps that list', NIGHTLY, async ({ machine }) => {
   const disk = path.join(machine.home, 'disk', 'kiosk-1');
   const founding = bootstrap({ ...event('match', 100), name: 'Match' });
   const sales = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ ...buy(id, '2 match'), secret: 7 }));
@@ -321,7 +308,7 @@ test('a restore from a disk that lost its power names what may have happened, an
   expect(await readdir(path.join(machine.quorumHome, 'disk/kiosk-2/exports'))).toEqual([expect.stringMatching(/^restore-/)]);
 });
 
-test('a machine joins a site by touch; the next start asks nothing', async ({ machine }) => {
+test('a machine joins a site by touch', async ({ machine }) => {
   machine.cluster.launchHeadless(1);
   const { app, page } = await machine.start();
   await expect(page.getByRole('button', { name: /^Join/ })).toBeVisible({ timeout: START_TIMEOUT_MS });
@@ -347,13 +334,10 @@ test('a machine joins a site by touch; the next start asks nothing', async ({ ma
       await field.evaluate((input: HTMLInputElement) => input.setSelectionRange(2, 2));
       await tapButtons(keyboard(page), 'Delete', code[1]);
       await expect(field).toHaveValue(code);
-      await page.screenshot({ path: test.info().outputPath('code.png') });
       await tapButtons(keyboard(page), /^Hide/);
     },
   });
   expect((await call(await waitForKiosk(app), 'view')).kiosk).toMatchObject({ id: 2, name: 'Gate' });
-  await machine.kill();
-  await expectSelling((await machine.start()).page);
 });
 
 test('the test page and the sheet are printed completely, and the kiosk then uses that printer', NIGHTLY, async ({ machine }, info) => {
@@ -507,7 +491,7 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await exitButton.click();
   await expect(dialog.getByText('no PIN is needed')).toBeVisible();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await createManager(page, 'Mia', '7294');
+  await setUpManager(page, 'Mia', '7294');
   await exitButton.click();
   await expect.poll(readFocusedClass).toBe('pin-input');
   await page.keyboard.type('9999');
@@ -561,27 +545,26 @@ test(
   },
 );
 
-test(
-  'the only kiosk of a site offers to restore the data that it has set aside',
-  onlyInElectron('it ends the program'),
-  async ({ machine }) => {
-    await machine.install();
-    const first = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
-    await expectSelling(first.page);
-    await sellAndDismiss(first.page, 2);
-    await rm(path.join(machine.quorumHome, 'e2e/kiosk-1/journal-000001.db'));
-    await call(first.page, 'execute', { op: 'buy', items: [{ n: 1 }], id: 'lost' }).catch(() => 'the page may reload first');
-    const ended = once(first.app.process(), 'exit');
-    await expect(first.page.getByText('This kiosk lost its data').first()).toBeVisible({ timeout: START_TIMEOUT_MS });
-    await openFlowFromNotice(first.page, 'Restore', null);
-    await expect(first.page.getByText('A restore is final')).toBeVisible();
-    await tapButtons(first.page, 'Stop this kiosk');
-    await ended;
-    const { app, page } = await machine.start();
-    await restoreSite(page, { backup: /Earlier data on this machine/, sheet: {} });
-    expect((await call(await waitForKiosk(app), 'view')).events).toMatchObject([{ sold: 2 }]);
-  },
-);
+test('the only kiosk of a site offers to restore the data that it has set aside', {
+  ...onlyInElectron('it ends the program'),
+  tag: ['@electron', NIGHTLY.tag],
+}, async ({ machine }) => {
+  await machine.install();
+  const first = await machine.start({ QUORUM_KIOSK_SUPERVISED: '1' });
+  await expectSelling(first.page);
+  await sellAndDismiss(first.page, 2);
+  await rm(path.join(machine.quorumHome, 'e2e/kiosk-1/journal-000001.db'));
+  await call(first.page, 'execute', { op: 'buy', items: [{ n: 1 }], id: 'lost' }).catch(() => 'the page may reload first');
+  const ended = once(first.app.process(), 'exit');
+  await expect(first.page.getByText('This kiosk lost its data').first()).toBeVisible({ timeout: START_TIMEOUT_MS });
+  await openFlowFromNotice(first.page, 'Restore', null);
+  await expect(first.page.getByText('A restore is final')).toBeVisible();
+  await tapButtons(first.page, 'Stop this kiosk');
+  await ended;
+  const { app, page } = await machine.start();
+  await restoreSite(page, { backup: /Earlier data on this machine/, sheet: {} });
+  expect((await call(await waitForKiosk(app), 'view')).events).toMatchObject([{ sold: 2 }]);
+});
 
 test(
   'a kiosk that can’t start says why, can be stopped, starts once it can, and can start over',

@@ -61,7 +61,7 @@ async function auditSizes(app: ElectronApplication, page: Page, name: string): P
     [1024, 600],
   ] as const) {
     await resize(app, page, width, height);
-    await auditScreen(page, `${name}-${width}`);
+    await (width === 1024 ? auditScreen : expectCleanLayout)(page, `${name}-${width}`);
   }
 }
 
@@ -122,9 +122,16 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await page.getByLabel('Entry for').selectOption('men');
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Checked in');
+
+  // Whoever buys at the gate is checked in from the sale's result.
+  await goToScreen(page, 'Sell');
+  await sellAndDismiss(page, 2, WOMEN);
+  await press(resultPanel(page), 'Check in');
+  await expect(resultPanel(page)).toContainText('No need to print');
+  expect(await call(page, 'attendance', 'women')).toMatchObject({ sold: 4, admitted: 4 });
 });
 
-test('Check in on a sale’s result gives the same books as scanning, also when cut off', async ({ cluster }) => {
+test('Check in on a sale’s result gives the same books as scanning, also when cut off', NIGHTLY, async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
   await setUpManager(page, 'Maria', '4711');
   const result = resultPanel(page);

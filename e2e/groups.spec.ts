@@ -44,7 +44,6 @@ for (const language of moreAtNight(['en'], ['de']))
     await tapButtons(keyboard(page, language), ...'elm');
     await expect(row).toContainText(gate.group.left(20));
     await expect(row.getByRole('button', { name: gate.group.all(20) })).toBeInViewport({ ratio: 1 });
-    await page.screenshot({ path: test.info().outputPath('group-by-name.png') });
     await tapButtons(row, gate.group.all(20));
     await expect(page.getByTestId('gate-events')).toContainText(gate.inside('30'));
     await expect(keyboard(page, language)).toBeHidden();

@@ -11,7 +11,7 @@ import { pressInRow } from './helpers/manage';
 
 test.use({ site: SEASON_ARGS });
 
-test('a manager imports a guest list, imports it again, and erases it when reminded', async ({ soloSite }, info) => {
+test('a manager imports a guest list, imports it again, and erases it when reminded', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await resize(app, page, 1_024, 600);
@@ -20,7 +20,6 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   const checkLayout = async (name: string) => {
     await auditScreen(page, name);
     await resize(app, page, 560, 860);
-    await page.screenshot({ path: info.outputPath(`${name}, upright.png`) });
     await expectCleanLayout(page, `${name}, upright`);
     await resize(app, page, 1_024, 600);
   };
@@ -167,7 +166,6 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await press(dialog, 'Cancel');
   await press(page.getByRole('main'), 'Events');
   await expect(page.getByTestId(`event-${event}`)).toContainText('22 for lists');
-  await page.screenshot({ path: info.outputPath('events.png') });
 
   await press(page, 'Guest lists');
   await pressInRow(page, 'Presale', 'Teach a card: Presale');

@@ -1,3 +1,4 @@
+import { DEPTH } from '../shared/testing/depth';
 import { buildShownWorkbook, numberCell } from '../shared/testing/workbook';
 import { expect, test } from './harness/cluster';
 import { executeOk, saveSettings } from './helpers/api';
@@ -7,9 +8,7 @@ import { auditScreen } from './helpers/looks';
 const HEADER = ['Player', 'Guest', 'Tickets', 'Status'];
 const toRow = (host: string, guest: string, n: number, status = 'Confirmed') => [host, guest, numberCell(String(n)), status];
 
-test("a pass list from a workbook waits at will-call after one manager's PIN, and its next version refunds what is ticked", async ({
-  soloSite,
-}) => {
+test("a pass list from a workbook waits at will-call after one manager's PIN", async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await resize(app, page, 1_024, 600);
   await setUpManager(page, 'Maria', '4711');
@@ -45,6 +44,8 @@ test("a pass list from a workbook waits at will-call after one manager's PIN, an
   await approve();
   await expect(page.locator('.page .list-row')).toHaveText([/Jürgen Weiß/, /Rosa Villanueva-Ortega/, /Sam Lee/]);
 
+  // PassListDialog.test.tsx has the next version of a list. The nightly run also checks its layout, in German.
+  if (DEPTH !== 'nightly') return;
   await saveSettings(page, { language: 'de' });
   await page.reload();
   await goToScreen(page, 'Will-call');

@@ -89,7 +89,7 @@ test(
   },
 );
 
-test('a shift that was left open two weeks ago is named at sign-in, to a seller too', async ({ soloSite }) => {
+test('a shift that was left open two weeks ago is named at sign-in, to a seller too', NIGHTLY, async ({ soloSite }) => {
   const clockLibrary = findClockLibrary();
   test.skip(clockLibrary === null, 'needs libfaketime');
   const clock = await FakeClock.create(clockLibrary!, path.join(soloSite.folder, 'clock'));
