@@ -165,6 +165,8 @@ test(
   'a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, as the terminal says',
   ELECTRON_ONLY,
   async ({ windowOf, terminal }) => {
+    // Five starts of Electron take minutes on a busy machine.
+    test.slow();
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, logPage, kiosksPage] = pages;
     // These are the last words of the welcome. The note on a slow start, which comes before it, also mentions Ctrl-C.
@@ -261,6 +263,7 @@ test(
 );
 
 test('five windows share the screen, and a crashed kiosk is started from any of them', NIGHTLY_IN_ELECTRON, async ({ windowOf }) => {
+  test.slow();
   const windows = await Promise.all([1, 2, 3].map(windowOf));
   const [buyPage, , kiosksPage] = windows as [Page, Page, Page];
   await waitForSetUp(buyPage);
