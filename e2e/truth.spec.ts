@@ -78,13 +78,13 @@ async function sellAndFailToPrint(cluster: Cluster): Promise<void> {
   await expect(page.locator('.dialog-warning')).toBeHidden();
 }
 
-/** Prints the only unprinted sale from the list of messages, and checks that its tickets are originals. */
-async function printOriginals(page: Page): Promise<void> {
+/** Prints the only unprinted sale from the list of messages. It was made at kiosk 1, which alone prints its originals. */
+async function printSaleOfOtherKiosk(page: Page): Promise<void> {
   const messages = await openMessages(page);
   await expect(messages).toContainText('No. 1-2');
   await press(messages, /Print sale/);
   await expect(button(printDialog(page), 'Print')).toBeEnabled();
-  await expect(printDialog(page)).not.toContainText('COPY');
+  await expect(printDialog(page)).toContainText('Only kiosk 1 prints the originals');
   await print(page);
   await closeMessagesWhenDone(messages);
   await expect(statusStrip(page)).toBeHidden();
@@ -177,19 +177,19 @@ test('the leader cancels its own sale while it is cut off', NIGHTLY, async ({ cl
   expect(await printedFiles(cluster)).toEqual([]);
 });
 
-test('tickets that a dead kiosk began to print are offered at another one, whose log then prints copies', async ({ cluster }) => {
+test('tickets that a dead kiosk began to print are offered at another one, which prints copies, also from its log', async ({ cluster }) => {
   await cluster.openSite(1, 2);
   await sellAndFailToPrint(cluster);
   await press(cluster.page(1), 'Later');
   await expect(statusStrip(cluster.page(1))).toContainText('1 sale is not printed');
-  // Kiosk 1 shows the failure before it tells the log that no paper came out. If it died in between, kiosk 2 would print copies.
+  // Kiosk 1 shows the failure before it tells the log that no paper came out.
   const readCommands = async () => (await cluster.askUntilOk<ShowResponse>(2, { op: 'show' })).log.flatMap(({ commands }) => commands);
   await expect.poll(readCommands).toContainEqual(expect.objectContaining({ op: 'confirm', missing: true }));
   await cluster.close(1);
   await expect(statusStrip(cluster.page(2))).toContainText('1 sale from an unreachable kiosk is not printed');
   await cluster.waitUntilSelling(2);
   const page = cluster.page(2);
-  await printOriginals(page);
+  await printSaleOfOtherKiosk(page);
 
   await goToScreen(page, 'Log');
   const rows = page.locator('.log-row');
@@ -197,9 +197,9 @@ test('tickets that a dead kiosk began to print are offered at another one, whose
   await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
   await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
   await expect(printDialog(page).getByRole('img')).toHaveCount(2);
-  await expect(printDialog(page)).toContainText('They will be marked COPY 1');
+  await expect(printDialog(page)).toContainText('They will be marked COPY 2');
   await print(page);
-  await expect(rows.filter({ hasText: /Print 2 tickets of sale \d+-1 → copies/ })).toHaveCount(1);
+  await expect(rows.filter({ hasText: /Print 2 tickets of sale \d+-1 → copies/ })).toHaveCount(2);
   // The log confirms the print only once: printing copies adds no second confirmation.
   await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 sent to print|originals sent to print/ })).toHaveCount(1);
 });
@@ -276,8 +276,14 @@ test('Kiosks and Log follow sales, changes of the site, a lost majority and a re
 
   await test.step('the leader is changed, and a kiosk is not retired without a confirmation', async () => {
     await goToScreen(page, 'Kiosks');
-    await openFlow(page, 3, 'Make leader', null);
-    await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 is now the leader');
+    // On a busy machine a hand-over may time out. The screen then says to try again.
+    await expect(async () => {
+      await cluster.makeLeader(2);
+      await openFlow(page, 3, 'Make leader', null);
+      const changeResult = page.getByTestId('change-result');
+      await expect(changeResult).toContainText(/Kiosk 3 (is now|has not become) the leader/);
+      expect(await changeResult.textContent()).toContain('Kiosk 3 is now the leader');
+    }).toPass();
     await expect(page.getByTestId('kiosk-3').locator('.chip')).toHaveText('Leader');
     const dialog = await openFlow(page, 2, 'Retire', null);
     await press(dialog, 'Cancel');
