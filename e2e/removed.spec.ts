@@ -30,7 +30,8 @@ for (const { how, chip, why, history } of sample(CASES, { all: 2 }))
     const { page: removed } = await cluster.open(3);
     await expect(removed.getByTestId('majority-bar')).toContainText('Removed');
     await signIn(removed, 'Maria', PIN);
-    if (how === 'retired') await expect(removed.getByRole('alert')).toContainText(/This kiosk was removed from the site.*let it start over/);
+    if (how === 'retired')
+      await expect(removed.getByRole('alert')).toContainText(/This kiosk was removed from the site.*let it start over/);
     await expect(removed.locator('.sell-button')).toBeDisabled();
     await goToScreen(removed, 'Kiosks');
     await expect(removed.locator('.page > .dialog-warning')).toContainText(`Kiosk 3 ${why}`);
