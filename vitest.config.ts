@@ -44,7 +44,7 @@ const ISOLATED = [
 
 /** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
 const SLOWEST =
-  /\/(random|store|runtime|stories)\.test|(disks|reserves|engine|network|kills|growing|fuzz|walks|cards)\.live|\/components\.ts/;
+  /\/(random|store|runtime|stories)\.test|(upgrade|kills|disks|reserves|terminal|repeats|network|cards)\.live|\/components\.ts/;
 
 /** Runs the red variants and the other slowest files first, then all files that share workers in one block, because an isolated file would end a shared worker. */
 class SlowestFirst extends BaseSequencer {

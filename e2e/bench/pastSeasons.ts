@@ -1,11 +1,11 @@
-import { listUndeposited, toDepositAmounts } from '../../main/core/tickets';
-import { sumAmounts } from '../../shared/domain/money/deposit';
-import type { ClosedShift } from '../../shared/domain/money/shifts';
 import type { ShopState } from '../../main/core/tickets';
+import { listUndeposited, toDepositAmounts } from '../../main/core/tickets';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results.format';
 import { DAY_MS, HOUR_MS, MINUTE_MS, PERMISSIONS } from '../../shared/constants';
 import type { PinHash } from '../../shared/domain/clerks/clerks';
+import { sumAmounts } from '../../shared/domain/money/deposit';
+import type { ClosedShift } from '../../shared/domain/money/shifts';
 import type { EventSpec } from '../../shared/domain/site/site';
 import type { Story } from '../harness/season';
 import { PRICES } from './site';

@@ -49,10 +49,13 @@ const listTemplates = (sale: string, hold: string, saleRequest: string, folder: 
   'clerk add <ben|ann> --pin <4711|1111> --may all --name <Ben|Ann>',
   'clerk change <ann|none> --pin <4712|1111>',
   'shift open 10',
-  ...['float <20|30>', 'in 5 --reason coins', 'out <5|9999> --reason bank', 'drop <1|9999>', 'close 10'].map(
+  ...['float <20|30>', 'in 5 --reason coins', 'out <5|9999> --reason bank', 'drop <1|9999>', 'take-back <1|9999>', 'close 10'].map(
     (rest) => `shift ${rest} --shift <2|1|77>`,
   ),
   'recount 11 --shift <1|77> --reason miscounted',
+  'bank <1|9999> --shifts <1|77>',
+  'bank take-back <1|77> --reason wrong',
+  'bank earlier none',
   'site --name <Hall|Arena>',
   '{"op":"reset-code","code":"7QK2M-0DX9T-ZB41H-RW6NE"}',
   `{"op":"list","action":{"kind":"import","name":"<Guests|New>","codes":<["100200300","100200301","100200302","100200303","100200304","7"]|["900200300"]>,"events":["<gala|none>"]}}`,

@@ -100,7 +100,7 @@ it('every repeated request gets its first response', async () => {
   await run('package withdraw pair');
 
   const { shift } = await run<'shift'>('shift open 10');
-  for (const line of ['float 20', 'in 5 --reason change', 'out 5 --reason bank', 'drop 1']) await run(`shift ${line}`);
+  for (const line of ['float 20', 'in 5 --reason change', 'out 5 --reason bank', 'drop 1', 'take-back 1']) await run(`shift ${line}`);
   await run('shift out 9999 --reason too much', 'not_allowed');
   await run('buy 2');
   await run('buy 99 gala', 'not_enough');
@@ -115,6 +115,7 @@ it('every repeated request gets its first response', async () => {
   await run(`payment ${sale} card`);
   await run({ op: 'print', ...claim });
   await run({ op: 'confirm', ...claim });
+  await run({ op: 'paid', sale });
   await run(`reprint ${sale}`, 'not_allowed');
   await run(`pick-up ${sale}`, 'not_allowed');
   await run(`replace ${sale} --ticket ${replaced}`);
@@ -134,6 +135,8 @@ it('every repeated request gets its first response', async () => {
   await run(`cancel ${(await once<'buy'>('buy 1')).requestId}`);
   await run('shift close 10');
   await run(`recount 11 --shift ${shift} --reason miscounted`);
+  for (const line of ['1 --add 10 --reason safe', 'take-back 1 --reason wrong']) await run(`bank ${line}`);
+  await run('bank earlier none', 'not_allowed');
   await once('shift open 30');
 
   const importList = (name: string, codes: string[], events?: string[]) =>

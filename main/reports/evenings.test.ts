@@ -18,6 +18,7 @@ import { toLogEntryView } from '../io/history/logEntryView';
 import { HistoryVerifier } from '../maintenance/operator/historyVerifier';
 import { Random } from '../simulator/random';
 import { Reports, type ReportsDeps } from './reports';
+import { Bank, countForBank } from './testing/bank';
 import { type Deed, type Drawer, EVENTS, Evening, FIRST_DAY, isValid, type Money, sum, THIEF, TIME_ZONE } from './testing/evening';
 
 /** `npm test` has time for one evening, so it takes the one in which the most kinds of things happen. */
@@ -645,6 +646,34 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   expect(taken - givenBack).toBe(revenue);
 }
 
+/** Each deposit has what went into its bag, for good. Whatever a recount has changed since stands beside it. */
+async function checkDeposits(bank: Bank, reports: Reports): Promise<void> {
+  const addUp = (part: object) => sum(Object.values(part), (cents) => cents);
+  const { waiting, deposits } = await reports.deposits.book(bank.bags.length);
+  expect(Object.fromEntries(waiting.shifts.map(({ shift, total }) => [shift, total]))).toEqual(
+    Object.fromEntries(bank.waiting.map((drawer) => [drawer.number, addUp(countForBank(drawer))])),
+  );
+  expect(
+    deposits.toReversed().map(({ number, clerk, sums, takenBack, changes }) => ({
+      clerk,
+      total: sums.total,
+      checks: sum(reports.deposits.find(number)!.checks, ({ cents }) => cents),
+      takenBackBy: takenBack?.clerk,
+      recounts: changes.flatMap(({ kind, shift, cents }) => (kind === 'recount' ? [[shift, cents]] : [])),
+    })),
+  ).toEqual(
+    bank.bags.map(({ clerk, parts, takenBackBy }) => ({
+      clerk,
+      total: sum([...parts.values()], addUp),
+      checks: sum([...parts.values()], ({ checks }) => checks),
+      takenBackBy,
+      recounts: [...parts]
+        .map(([drawer, part]) => [drawer.number, addUp(countForBank(drawer)) - addUp(part)])
+        .filter(([, cents]) => cents !== 0 && !takenBackBy),
+    })),
+  );
+}
+
 /** What has happened in each evening that was played. */
 const played = new Map<number, ReadonlySet<string>>();
 
@@ -677,9 +706,12 @@ it.each(sample(SEEDS, { all: 3 }))(
     }
     await checkDrawers(evening, reports, QUERIES[0]!);
     const random = new Random(seed);
+    const bank = new Bank(new Random(seed), evening);
     for (let day = 0; day < LATER_DAY_COUNT; day += 1) {
       evening.workLaterDay();
       evening.reportSales();
+      bank.visit();
+      await checkDeposits(bank, reports);
       const [first, last] = [random.int(0, 30), random.int(0, 3)]
         .sort((a, b) => b - a)
         .map((daysAgo) => getDayRange(evening.now, TIME_ZONE, daysAgo));
@@ -698,7 +730,12 @@ slowIt('the evenings have everything that moves money or tickets', () => {
     if (played.has(seed)) return [...played.get(seed)!];
     const evening = new Evening(new Random(seed), 'USD');
     for (let step = 0; step < STEP_COUNT; step += 1) evening.step();
-    for (let day = 0; day < LATER_DAY_COUNT; day += 1) evening.workLaterDay();
+    const bank = new Bank(new Random(seed), evening);
+    for (let day = 0; day < LATER_DAY_COUNT; day += 1) {
+      evening.workLaterDay();
+      evening.reportSales();
+      bank.visit();
+    }
     return [...evening.happenings];
   });
   const expected = `split, payment corrected, cancellation, refund, refund in another shift, refund on another day, hold, shift in, shift out,
@@ -709,6 +746,7 @@ slowIt('the evenings have everything that moves money or tickets', () => {
     sale by the operator, cancellation after closing,
     theft: undo, theft: refund, theft: cancellation, theft: edit, theft: float, theft: payOut, theft: drop, shift drop, theft: drop taken back,
     theft: check, theft: invoice, theft: check edited to card, check missing, check found, check handed back, check owed, invoice owed,
+    deposit, shift left for the next deposit, theft: recount after a deposit, theft: deposit taken back,
     taken back: undo, taken back: late, taken back: by a colleague, taken back: elsewhere, taken back: with a reason`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { listPossibleCodes, normalizeCode } from '../../shared/domain/gate/listCodes';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/gate/codes';

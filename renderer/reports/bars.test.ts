@@ -71,7 +71,7 @@ describe('the labels below the bars', () => {
     formatTickLabels(ticks.map(toSeconds), unit, ZONE).map((text) => text.replace(/\s/g, ' '));
 
   it('are hours, with the date at the first hour of a day', () => {
-    expect(labelsFor('hour', '2026-11-28T18:00:00-08:00', '2026-11-28T20:00:00-08:00')).toEqual(['6 PM', '8 PM']);
+    expect(labelsFor('hour', '2026-11-28T18:00:00-08:00', '2026-11-28T20:00:00-08:00')).toEqual(['6 PM Nov 28', '8 PM']);
     expect(labelsFor('hour', '2026-11-28T18:00:00-08:00', '2026-11-29T00:00:00-08:00', '2026-11-29T06:00:00-08:00')).toEqual([
       '6 PM Nov 28',
       '12 AM Nov 29',

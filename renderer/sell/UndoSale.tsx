@@ -7,6 +7,7 @@ import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';
 import { RefundDue, showRefundToast } from '../features/cash/LargeAmount';
 import { toast } from '../features/feedback/Toast';
+import { HandedOverWarning } from '../features/sold-tickets/HandedOverWarning';
 import { listValidTickets } from '../features/sold-tickets/TicketChoice';
 import { messages } from '../messages';
 import { DialogActions } from '../ui/Dialog';
@@ -65,6 +66,7 @@ function UndoDialog({ id, onUndo }: { id: string; onUndo: (sale: SaleView, facts
           ) : (
             <p>{heldFor === undefined ? messages.voiding.text : messages.voiding.backOnHold(heldFor)}</p>
           )}
+          <HandedOverWarning sale={sale} />
           {!facts.mayUndo && <p className="hint">{messages.result.undoLate}</p>}
         </>
       )}

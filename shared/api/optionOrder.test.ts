@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changesState } from '../commands/index';

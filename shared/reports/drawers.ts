@@ -8,7 +8,6 @@ import {
   type ReductionSums,
 } from '../api/drawers';
 import { groupBy } from '../domain/groupBy';
-import { REFERENCED_KINDS } from '../domain/money/bankChecks';
 import { isSafeMovement, sumSinceClosing } from '../domain/money/shifts';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import { defineOwed, defineReferenced } from './bankChecks';
@@ -42,18 +41,14 @@ export function listDrawerTables(report: DrawersReport, paid: PeriodMovements | 
   ];
 }
 
-export function defineReductions({ totals, referenced }: DrawersReport, paid: PeriodMovements | undefined, text: ReportText) {
-  const { tables, reports, safeDrop, checks } = text.messages;
+export function defineReductions({ totals }: DrawersReport, paid: PeriodMovements | undefined, text: ReportText) {
+  const { tables, reports, safeDrop } = text.messages;
   const texts = reports.reductions;
   const drops = listDrops(paid).filter(({ kind }) => kind === 'drop');
   return defineTable(
     [
       ...REDUCTION_KINDS.map((kind) => ({ name: texts.kinds[kind], ...totals.reductions[kind] })),
       ...(paid === undefined ? [] : [{ name: safeDrop.plural, count: drops.length, cents: sum(drops, ({ cents }) => cents) }]),
-      ...REFERENCED_KINDS.flatMap((kind) => {
-        const sales = referenced.filter((sale) => sale.kind === kind);
-        return sales.length === 0 ? [] : { name: checks.lists[kind], count: sales.length, cents: sum(sales, ({ cents }) => cents) };
-      }),
     ],
     {
       title: texts.title,
@@ -199,7 +194,7 @@ function differenceColumns({ messages }: ReportText, more: Partial<Column<Drawer
 }
 
 /** Names those who may have caused a drawer's shortage, although it counts for the clerk who opened the shift. */
-function nameOthers({ checkList, takenBack = [] }: ClosedDrawer, { messages, money, clerk }: ReportText): string[] {
+export function nameOthers({ checkList, takenBack = [] }: ClosedDrawer, { messages, money, clerk }: ReportText): string[] {
   return [
     ...checkList.flatMap((check) =>
       check.isMissing ? messages.checks.missingOf(check.reference, money(check.cents), clerk(check.clerk)) : [],

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { expect, it } from 'vitest';
 import { describeLoggedCommand, describeOutcome } from '../../../shared/api/commandText';
 import { exportSchema } from '../../../shared/api/reports';

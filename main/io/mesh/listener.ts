@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import http from 'node:http';
+import { createServer, type Server as HttpServer } from 'node:http';
 import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
 import tls, { type TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
@@ -47,7 +47,7 @@ export class Listener {
   private readonly limiter: ConnectionLimiter;
   private readonly secureContext: tls.SecureContext;
   /** Gets the connections of the site's kiosks after their TLS handshake. */
-  private readonly http: http.Server;
+  private readonly http: HttpServer;
   private readonly socketIoServer: Server;
   private readonly sockets = new Set<TcpSocket>();
   private readonly callers = new WeakMap<TLSSocket, Caller>();
@@ -65,7 +65,7 @@ export class Listener {
     };
     this.limiter = new ConnectionLimiter(onFlood, callbacks.findGroup);
     this.secureContext = tls.createSecureContext({ ...tlsOptions(options.keys), sessionIdContext: PAIRING_PROTOCOL });
-    this.http = http.createServer(
+    this.http = createServer(
       { maxHeaderSize: REQUEST_HEADER_BYTES_MAX },
       // Nothing is served over HTTP, but the response tells `doctor` on another kiosk that its key is accepted.
       (_request, response) => response.writeHead(404, { connection: 'close' }).end(),

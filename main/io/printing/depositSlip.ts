@@ -1,4 +1,4 @@
-import { groupBy } from '../../../shared/domain/groupBy';
+import { groupChecks } from '../../../shared/domain/money/bankChecks';
 import type { MadeDeposit } from '../../../shared/domain/money/deposit';
 import { describeDeposit, listDepositParts, listDepositWarnings, nameDepositShift } from '../../../shared/reports/depositText';
 import type { ReportText } from '../../../shared/reports/text';
@@ -16,9 +16,7 @@ export function layOutDepositSlip(deposit: MadeDeposit, text: ReportText, { site
     const [kiosk, ...rest] = nameDepositShift(shift, text);
     return stack([gap(9), row(kiosk!, money(shift.total), BOLD), paragraph(rest.join(', ')), paragraph(messages.shift.z(shift.z))]);
   });
-  const checks = groupBy(deposit.checks, ({ reference }) => reference).map((same) =>
-    row(messages.checks.named.check(same[0]!.reference), money(same.reduce((sum, { cents }) => sum + cents, 0))),
-  );
+  const checks = groupChecks(deposit.checks).map(({ reference, cents }) => row(messages.checks.named.check(reference), money(cents)));
   return {
     label: title,
     header: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],

@@ -15,10 +15,7 @@ export function layOutDropSlip(drop: CashMovement, { shift, clerk: opener }: Shi
   const isDrop = drop.kind === 'drop';
   const title = isDrop ? texts.title : texts.takenBack;
   const signatures = isDrop
-    ? [
-        sign(texts.droppedBy, drop.clerk),
-        sign(drop.approver === null ? texts.witnessedBy : texts.approvedBy, drop.approver),
-      ]
+    ? [sign(texts.droppedBy, drop.clerk), sign(drop.approver === null ? texts.witnessedBy : texts.approvedBy, drop.approver)]
     : [
         sign(texts.takeBack.by, drop.approver ?? drop.clerk),
         // A manager who is signed in acts alone, and the clerk who answers for the drawer must still agree.

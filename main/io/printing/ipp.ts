@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import http from 'node:http';
+import { type ClientRequest, type IncomingMessage, request as startRequest } from 'node:http';
 import os from 'node:os';
 import type { Group, Response } from '@sealsystems/ipp';
 import { Budget, measureMs } from '../../lib/budget';
@@ -127,7 +127,7 @@ function getUserName(): string {
 async function post(address: Address, path: string, body: Buffer, timeoutMs: number): Promise<Buffer> {
   let wasSent = false;
   const headers = { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length };
-  const request = http.request({ ...address, method: 'POST', path, headers, agent: false });
+  const request = startRequest({ ...address, method: 'POST', path, headers, agent: false });
   // This listener only prevents an unhandled error. `readResponse` sees every error, through either the request or the response stream.
   request.on('error', () => {});
   request.on('socket', (socket) => {
@@ -146,8 +146,8 @@ async function post(address: Address, path: string, body: Buffer, timeoutMs: num
   }
 }
 
-async function readResponse(request: http.ClientRequest): Promise<Buffer> {
-  const [response] = (await once(request, 'response')) as [http.IncomingMessage];
+async function readResponse(request: ClientRequest): Promise<Buffer> {
+  const [response] = (await once(request, 'response')) as [IncomingMessage];
   const chunks: Buffer[] = [];
   let byteCount = 0;
   for await (const chunk of response) {

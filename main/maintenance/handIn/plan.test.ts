@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { readFile } from 'node:fs/promises';
 import * as fc from 'fast-check';
 import { assert, expect, it } from 'vitest';

@@ -1,7 +1,16 @@
 import { setImmediate } from 'node:timers/promises';
 import type { NoDrawerMoney } from '../../../shared/domain/money/deposit';
 import type { DepositRecord } from '../../../shared/domain/money/depositRecord';
-import { bookSale, createRefundShiftFinder, type ShopReader, sumTakings, toBookedRefund, toReferencedSale } from '../../core/tickets';
+import {
+  bookSale,
+  createRefundShiftFinder,
+  listShares,
+  type Reversal,
+  type ShopReader,
+  sumTakings,
+  toBookedRefund,
+  toReferencedSale,
+} from '../../core/tickets';
 import { SerialQueue } from '../../lib/serialQueue';
 
 /** After so many rows, other work gets a turn. */
@@ -64,16 +73,21 @@ export class NoDrawer {
     const findShift = createRefundShiftFinder(shop);
     const firstRow = reversals.rowIndex.findNext(0, reversals.count, { from });
     const firstSlot = firstRow < reversals.count ? Math.max(tally.nextSlot, reversals.read(firstRow).slot) : applied + 1;
-    for (const reversal of reversals.listBetween(firstSlot, applied)) {
+    for (const reversal of listAllShares(reversals.listBetween(firstSlot, applied))) {
       if (++rowCount % ROWS_PER_TURN === 0) await setImmediate();
       const sale = sales.read(reversal.sale);
       const wasNeverTaken = reversal.status === 'cancelled' || reversal.unpaid;
-      if ((wasNeverTaken ? sale.at : reversal.at) < from || findShift(sale, reversal) !== null) continue;
+      const shift = wasNeverTaken ? sale.shift : findShift(sale, reversal);
+      if ((wasNeverTaken ? sale.at : reversal.at) < from || shift !== null) continue;
       addCash(wasNeverTaken ? sale.kiosk : reversal.kiosk, -toBookedRefund(shop, sale, reversal).takings.cash);
       if (wasNeverTaken && sale.status !== 'live') tally.checkRows.delete(sale.row);
     }
     return Object.assign(tally, { nextSale: end, nextSlot: applied + 1 });
   }
+}
+
+function* listAllShares(reversals: Iterable<Reversal>): Iterable<Reversal> {
+  for (const reversal of reversals) yield* listShares(reversal);
 }
 
 /** A deposit may have found nothing left only because of an added amount. It covers nothing once that has been taken back. */

@@ -660,7 +660,7 @@ export class Evening {
   }
 
   /** Applies a command that must succeed. */
-  private run(happening: string, fields: object, origin: Pick<Deed, 'kiosk' | 'clerk'>) {
+  run(happening: string, fields: object, origin: Pick<Deed, 'kiosk' | 'clerk'>) {
     this.happenings.add(happening);
     const result = this.apply(batch(this.toCommand(fields, origin)))!;
     if (!result.ok) throw new Error(`${happening}: ${result.message}`);

@@ -108,7 +108,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'pay in or close, after two tries at too much': { ...of('shift in 1 --reason coins', 'shift close 0'), after: TWO_TRIES },
   'pay out elsewhere, after two tries at too much': { ...of(`${PAY_OUT} --shift 2`), after: TWO_TRIES },
   recount: of('recount 100 --shift 1 --reason mistyped'),
-  bank: of('bank 100'),
+  bank: of('bank 100', 'bank earlier none', 'bank take-back 1 --reason wrong'),
   'report shifts or attendance': of('shifts', 'attendance', 'deposit', 'deposits'),
 
   'check in, check out or undo by a scan': of(

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import { tempPath } from '../../../shared/testing/folder';

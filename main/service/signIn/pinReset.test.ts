@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { expect, it } from 'vitest';
 import { refusalFactory } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';

@@ -1,7 +1,6 @@
 import { useContext } from 'react';
 import type { Amounts } from '../../../shared/api/actions';
 import type { SaleView } from '../../../shared/api/service';
-import { wasCardSale } from '../../../shared/domain/money/takings';
 import { messages } from '../../messages';
 import { KioskIdContext } from '../../ui/errors';
 import { formatMoney } from '../../ui/format';

@@ -23,6 +23,7 @@ import { type Draft, useForm } from '../actions/FormDialog';
 import { OnlineDialog } from '../actions/OnlineDialog';
 import { useDelayedActions } from '../actions/useAction';
 import { describeFailure, LargeAmount, RefundDue, showRefundToast } from '../cash/LargeAmount';
+import { HandedOverWarning } from './HandedOverWarning';
 import { TerminalWarning } from './TerminalWarning';
 import {
   filterSelected,
@@ -163,6 +164,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
               {text}
             </p>
           ))}
+        <HandedOverWarning sale={sale} />
         <TerminalWarning sale={sale} className="dialog-warning" />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
         {unscannedReplacements.length > 0 && (

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect } from 'vitest';
 import type { LiveSite } from '../../../../e2e/harness/liveSite';
+import type { DepositBook } from '../../../../shared/domain/money/deposit';
 
 /**
  * Does at kiosk 1 what `runOfficeDay` must leave out, because the last release can't do it. It follows that day, which is called `1`, and
@@ -30,6 +31,7 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
   await site.askUntilOk(1, { op: 'print', sale: sale as string, tickets: handedOver, handOver: true, id: 'hand-over' });
   await site.askUntilOk(1, { op: 'confirm', sale: sale as string, tickets: handedOver, id: 'handed-over' });
   await run(`admit --sale ${sale} --count 2 --event derby`);
+  await site.askUntilOk(1, { op: 'paid', sale: sale as string, id: 'paid' });
   await run(`pass-list import ${await write('passes.csv', 'Guest,Tickets,Player\nRosa Delgado,2,Sam Lee\n')} --event derby`);
   await run('list decline presale-1 --events derby');
 
@@ -38,5 +40,8 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
   await run('shift take-back 2');
   await run('shift drop 20');
   await run('shift close 62 --checks 1042');
+  const { shifts } = (await run('deposits')).waiting as DepositBook['waiting'];
+  const total = (shifts.reduce((sum, shift) => sum + shift.total, 0) / 100).toFixed(2);
+  for (const line of [`${total} --bag A1`, 'take-back 1 --reason Wrong bag', `${total} --bag A17`]) await run(`bank ${line}`);
   await run('shift open 50');
 }

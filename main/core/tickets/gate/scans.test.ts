@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { expect, it } from 'vitest';
 import type { AdmitCommand, GateAction } from '../../../../shared/commands/gate/admit.format';
 import { byDepth } from '../../../../shared/testing/depth';

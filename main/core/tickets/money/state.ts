@@ -60,7 +60,9 @@ export function restoreMoney(
 export function saveMoney({
   shifts,
   deposits,
-}: MoneyState): Saved<'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'takenBack' | 'reportedSince' | 'deposits' | 'olderShifts'> {
+}: MoneyState): Saved<
+  'openShifts' | 'lastShift' | 'corrections' | 'recounts' | 'takenBack' | 'reportedSince' | 'deposits' | 'olderShifts'
+> {
   const { openShifts, lastShiftNumber, corrections, recounts, takenBack, reportedSince } = shifts;
   return {
     openShifts,

@@ -1,3 +1,5 @@
+// @slow: it runs for seconds.
+
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../shared/commands';
 import { KEY_STATES, type KeyRecord, KNOWN_KEYS_MAX, listKiosksIn } from '../../../../shared/domain/site/keys';

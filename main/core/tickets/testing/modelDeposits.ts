@@ -9,7 +9,7 @@ export class ModelDeposits {
 
   check({ action }: BankCommand, actual: CommandResult, shifts: ReadonlyMap<number | null | undefined, { readonly open: boolean }>) {
     if (!actual.ok) return { ok: false, reason: actual.reason } as const;
-    const free = [...shifts].flatMap(([shift, { open }]) => (open || this.deposits.flat().includes(shift) ? [] : shift!));
+    const free = [...shifts].flatMap(([shift, { open }]) => (open || this.deposits.flat().includes(shift!) ? [] : shift!));
     if (action.kind === 'take-back') {
       invariant(Boolean(this.deposits[action.deposit - 1]), `deposit ${action.deposit} can't be taken back`);
       this.deposits[action.deposit - 1] = null;

@@ -1,4 +1,4 @@
-import writeXlsxFile, { type Cell, type CellObject, type Feature } from 'write-excel-file/node';
+import writeXlsxFile, { type Cell, type CellObject, type Feature, type FileContent } from 'write-excel-file/node';
 import type { SheetFormat } from '../../../../shared/domain/sales/paper';
 
 /**
@@ -45,7 +45,7 @@ export function writeXlsx(parts: readonly SheetPart[]): Promise<Uint8Array> {
 }
 
 /** The library has no option for this, and always says A4. */
-function setPaperSize(paper: SheetFormat): Feature<never> {
+function setPaperSize(paper: SheetFormat): Feature<FileContent | string> {
   const transformElementAttributes = (tag: string, attributes: Record<string, string | number>) =>
     tag === 'pageSetup' ? { ...attributes, paperSize: PAPER_SIZES[paper] } : attributes;
   return { files: { transform: { 'xl/worksheets/sheet{id}.xml': { transformElementAttributes } } } };

@@ -41,7 +41,13 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     outbox: { on() {} },
     window: null,
     reports: { deposits: new DepositReports(() => shop) },
-    cards: { mark: (command: Command) => command, enter: () => null, find: () => undefined, findObstacle: () => null, findPaid: () => null },
+    cards: {
+      mark: (command: Command) => command,
+      enter: () => null,
+      find: () => undefined,
+      findObstacle: () => null,
+      findPaid: () => null,
+    },
   } as unknown as HandlerDeps;
   const requests = new Requests({ ...parts, submitter: new Submitter(parts), reprinter: new Reprinter(parts) }, createSession(shop));
 
