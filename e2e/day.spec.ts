@@ -457,7 +457,7 @@ test(
       }
       const { tickets, cents, refunds, refundedTickets } = day.totals(() => true);
       await goToScreen(page(1), 'Reports');
-      await page(1).getByText('All', { exact: true }).first().click();
+      await page(1).getByLabel('Period').selectOption('All');
       const tiles = page(1).locator('.tile');
       // Three sales were refunded completely.
       await expect(tiles.nth(0)).toHaveText(

@@ -119,7 +119,8 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     await relieve(page, ANN, MANAGER);
     await goToScreen(page, 'Reports');
     await press(page, 'Drawers');
-    await page.locator('.segment', { hasText: 'All' }).click();
+    await page.getByLabel('Period').selectOption('All');
+    await page.getByTestId('drawers').locator('summary').click();
     await expect(page.getByTestId('drawers')).toContainText(/Short, in .*-\$2.00Over, in .*\+\$5.00.*Between shifts.*Total\$149.00/);
     await auditScreen(page, 'drawers');
   });

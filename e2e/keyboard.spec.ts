@@ -154,8 +154,8 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.expectFocus('More for kiosk 1');
 
   await keys.goToScreen('Reports');
-  await keys.tabTo('Today');
-  await keys.press('ArrowRight', 'ArrowLeft');
+  await keys.tabTo('Period');
+  await keys.press('ArrowDown', 'ArrowUp');
   await keys.activate('CSV');
   await expect(page.getByTestId('toast')).toContainText(/rows? saved as/);
   await keys.goToScreen('Log');

@@ -50,10 +50,31 @@ test('a sale is picked up at another window, and two windows that hand one over 
   await expect.poll(listAllPdfs).toHaveLength(2);
   for (const pdf of await listAllPdfs()) expect(await readText(pdf)).not.toContain('COPY');
 
+  await test.step('one ticket of three is handed over here, and the rest there', async () => {
+    await cluster.askUntilOk(3, { op: 'buy', items: [{ n: 3 }], pickUp: 'Yun Park', id: 'park' });
+    for (const page of [seller, other]) await page.getByLabel('Search by name').fill('park');
+    await press(seller, 'Hand over to Yun Park');
+    for (const index of [0, 2]) await seller.getByRole('dialog').getByRole('checkbox').nth(index).click();
+    await press(seller.getByRole('dialog'), /^Print/, 'Done');
+    await expect(other.locator('.pick-up')).toContainText('1 of 3 picked up');
+    await auditScreen(other, 'picked-up-in-part');
+    await press(other, 'Hand over to Yun Park');
+    await auditScreen(other, 'hand-over-the-rest');
+    await press(other.getByRole('dialog'), /^Print/, 'Done');
+    await expect.poll(listAllPdfs).toHaveLength(4);
+    for (const pdf of await listAllPdfs()) expect(await readText(pdf)).not.toContain('COPY');
+    await expect(seller.locator('.pick-up')).toContainText(/3 tickets.*Picked up at/);
+  });
+
   await cluster.askUntilOk(3, { op: 'buy', items: [{ n: 30 }], pickUp: 'Grundschule am Ulmenweg, Klasse 4b', id: 'class' });
   await saveSettings(other, { language: 'de' });
   await other.reload();
   await goToScreen(other, 'Will-call');
-  await expect(other.locator('.pick-up')).toHaveText([/^Elm School.*Abgeholt/, /Wartet auf Abholung/, /^Zoë Müller.*Abgeholt/]);
+  await expect(other.locator('.pick-up')).toHaveText([
+    /^Elm School.*Abgeholt/,
+    /Wartet auf Abholung/,
+    /^Yun Park.*Abgeholt/,
+    /^Zoë Müller.*Abgeholt/,
+  ]);
   await auditScreen(other, 'will-call');
 });

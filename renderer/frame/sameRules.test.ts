@@ -8,6 +8,7 @@ import { applyOne, bootstrapSite, event, type PartialCommand, PIN } from '../../
 import { fakeList } from '../../main/core/tickets/testing/lists';
 import { createTypedKiosk } from '../../main/service/requests/testing/typedKiosk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
+import type { DepositShift } from '../../shared/domain/money/deposit';
 import { tickPermissions, toClerkRequest } from '../clerks/ClerksScreen';
 import { applyEventEdits, toEventRequest } from '../events/EventDialog';
 import { toPackageRequest } from '../events/PackageDialog';
@@ -16,6 +17,7 @@ import { toEventForm } from '../features/event-forms/eventForm';
 import { toHoldRequest } from '../holds/HoldDialog';
 import { toVenueRequest } from '../kiosks/flows/VenueFlow';
 import { toListRequest } from '../lists/ListsScreen';
+import { toDepositRequest } from '../reports/MakeDepositDialog';
 import { toPaymentRequest } from '../sales/CorrectPaymentDialog';
 import { toReplaceRequest } from '../sales/ReplaceDialog';
 import { toCountRequests } from '../shift/CountDialog';
@@ -65,6 +67,7 @@ function readBooks(shop: ShopState): unknown {
     shifts.view(2),
     shop.sale(SALE),
     lists.current,
+    shop.deposits.all.map(({ shifts, bag, added }) => [shifts, bag, added]),
   ];
   return JSON.parse(JSON.stringify([books, venueSettings]), (key, value) => {
     if (['id', 'pin', 'requestId'].includes(key) || value === false) return undefined;
@@ -228,6 +231,12 @@ compare(toRecountRequest, 'a recount', {
   line: ({ amount, shift, reason }) => `recount ${amount} --shift ${shift} --reason "${reason}"`,
 });
 
+compare(toDepositRequest, 'a deposit', {
+  values: { cents: [1_250, 0], reason: ['From the safe', ' '], bag: ['A17', ''] },
+  form: ({ cents, reason, bag }) => toDepositRequest([{ shift: 1, cash: 0, drops: 0, checks: 0 } as DepositShift], bag, { cents, reason }),
+  line: ({ cents, reason, bag }) => `bank ${cents / 100} --add ${cents / 100} --reason "${reason}" ${option('bag', bag)}`,
+});
+
 compare(toPaymentRequest, 'a split payment', {
   values: { cash: [10, 0, 24, 25] },
   form: ({ cash }, { sale }) => toPaymentRequest(sale, { payment: { kind: 'split', cash: 100 * cash } }),
@@ -270,11 +279,12 @@ const NOT_COMPARED = {
   toAddressRequest: 'it calls the command’s parser',
   toBuyRequest: 'the log checks every sale',
   toCardRequest: 'it passes on what was swiped and typed',
+  toEarlierRequest: 'it passes on the day',
   toImportRequests: 'the client has the same plan, and the same requests',
   toPinResetRequest: 'the client needs no PIN',
   toPrinterRequest: 'it is a setting of this machine',
   toRecoverRequest: 'it passes on what was typed',
-  toVoidRequest: 'its only rule is a reason, on which no figure depends',
+  toTakeBackRequest: 'its only rule is a reason, on which no figure depends',
 };
 
 it('every form is compared', () => {

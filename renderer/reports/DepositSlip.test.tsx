@@ -15,7 +15,19 @@ const QUERY = { from: 0, to: DAY_MS };
 it('a deposit’s PDF has its sums, each shift and each check, and says what has changed since', async () => {
   const deposit = makeDeposit({ changes: [{ shift: 3, kind: 'recount', cents: -5_000 }] });
   await render(<IsPaper value>{layOutDepositSlip(deposit, createViewText(messages, makeView(), QUERY))}</IsPaper>);
-  expect(texts('tbody tr')).toMatchInlineSnapshot();
+  expect(texts('tbody tr')).toMatchInlineSnapshot(`
+    [
+      "Cash from 1 shift, less the starting cash $175.00",
+      "Safe drops $100.00",
+      "1 check $210.00",
+      "Added: Found $5.00",
+      "Total $490.00",
+      "Jan 2 Kiosk 9 3 5 Ann $175.00 $100.00 $210.00 $485.00",
+      "007 3 4-1 $200.00",
+      "007 3 5-1 $10.00",
+      "Total $210.00",
+    ]
+  `);
   expect(texts('.deposit-signatures p')).toHaveLength(2);
   expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/^Shift 3 \(Kiosk 9, Ann, .*\) was recounted since: \$50.00 less/)]);
 });

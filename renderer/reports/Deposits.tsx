@@ -2,6 +2,7 @@ import { keepPreviousData } from '@tanstack/react-query';
 import { Landmark } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { groupChecks } from '../../shared/domain/money/bankChecks';
 import { type DepositBook, sumAmounts } from '../../shared/domain/money/deposit';
 import { supports } from '../../shared/domain/site/features';
 import { describeDeposit } from '../../shared/reports/depositText';
@@ -92,7 +93,7 @@ function Waiting({ book: { waiting, noDrawer }, text, onMake }: { book: DepositB
               ? texts.allDeposited
               : joinFacts(
                   texts.shiftCount(shifts.length),
-                  checks.length > 0 && messages.deposit.checkCount(checks.length),
+                  checks.length > 0 && messages.deposit.checkCount(groupChecks(checks).length),
                   texts.since(text.day(shifts[0]!.closedAt)),
                 )}
           </span>

@@ -27,6 +27,7 @@ const ACTIONS: readonly LoggedAction[] = [
   { op: 'package', action: { kind: 'change', id: 'p7005', name: 'n7007', tickets: [{ category: 'adult', n: 7008 }], events: null } },
   { op: 'clerk', action: { kind: 'change', target: 'c7006', name: 'n7007', newPin: true } },
   { op: 'shift', action: { kind: 'close', shift: 7008, counted: 0 } },
+  { op: 'bank', action: { kind: 'take-back', deposit: 7008, reason: 'r7006' } },
   { op: 'hold', action: { kind: 'make', event: 'e7003', n: 7008, for: 'Smith', until: '2026-12-18T09:30:00Z' } },
 ];
 /** A fixture with the fields of every kind of command. Each value contains a unique number, so that it can be found in the text. */
@@ -46,6 +47,7 @@ const FULL_COMMAND = {
 };
 const FULL_RESULT = {
   ok: true,
+  deposit: { name: '7008', sums: { total: 0 } },
   sale: '7002',
   tickets: [7009],
   items: [{ event: 'e7003', tickets: [7009] }],

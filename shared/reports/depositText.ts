@@ -1,5 +1,6 @@
 // The words of a deposit that was made. The screen, the PDF and the printed slip all take them from here.
 
+import { groupChecks } from '../domain/money/bankChecks';
 import type { DepositHead, DepositShift, DepositSums, MadeDeposit } from '../domain/money/deposit';
 import type { Phrase } from './table';
 import type { ReportText } from './text';
@@ -29,7 +30,7 @@ export function listDepositParts(
   return [
     { label: deposit.cashOf(shiftCount), cents: sums.cash },
     { label: safeDrop.plural, cents: sums.drops },
-    { label: checks.length > 0 ? deposit.checkCount(checks.length) : deposit.checks, cents: sums.checks },
+    { label: checks.length > 0 ? deposit.checkCount(groupChecks(checks).length) : deposit.checks, cents: sums.checks },
     ...(added ? [{ label: deposits.addedFor(added.reason), cents: added.cents }] : []),
   ];
 }

@@ -242,7 +242,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
     checkManager progress machine startup setStartup
     imports importFiles importFile stepUpdate restartForUpdate startOver sale refundFacts search codeLength gateGroups ticketCategory willCall
     gateTickets refunds report movements soldByPrice refundable attendance isShiftClosed lastCount shifts
-    printDepositSlip printDropSlip printShiftReport shiftReport exportCsv
+    deposits deposit printDepositSlip printDropSlip printShiftReport shiftReport exportCsv
     exportWorkbook exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode
     printEmergencySheet backupProgress backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteSaleAttempt noteShownLog startKiosk`;

@@ -15,7 +15,7 @@ function layOut(deposit = makeDeposit(), language: Language = 'en') {
 
 it('a deposit’s slip has its parts, names each shift by its kiosk, clerk and time, and has one line for one check', () => {
   expect(readSlip(layOut()).replace(/\s/g, ' ')).toMatchInlineSnapshot(
-    `"Harder Stadium Deposit 2 $490.00 Bag A17 Jan 3, 12:00 AM BEN Cash from 1 shift, less the starting cash $175.00 Safe drops $100.00 2 checks $210.00 Added: Found $5.00 SHIFTS North $485.00 ANN, Jan 2, 12:00 AM Z report 5 CHECKS Check 007 $210.00 Prepared by BEN Verified by"`,
+    `"Harder Stadium Deposit 2 $490.00 Bag A17 Jan 3, 12:00 AM BEN Cash from 1 shift, less the starting cash $175.00 Safe drops $100.00 1 check $210.00 Added: Found $5.00 SHIFTS North $485.00 ANN, Jan 2, 12:00 AM Z report 5 CHECKS Check 007 $210.00 Prepared by BEN Verified by"`,
   );
 });
 

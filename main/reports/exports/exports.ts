@@ -116,7 +116,6 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     'status',
     'drops',
     ...SHIFT_CHECK_COLUMNS,
-    'dropsBack',
   ],
   'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy', 'kind'],
 };

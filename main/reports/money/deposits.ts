@@ -1,3 +1,4 @@
+import { groupChecks } from '../../../shared/domain/money/bankChecks';
 import {
   type DepositBook,
   type DepositChange,
@@ -55,13 +56,14 @@ export class DepositReports {
     const record = shop.deposits.all[number - 1];
     if (record === undefined) return null;
     const parts = record.until === undefined ? record.shifts : [];
+    const checks = record.checks.flatMap((id) => {
+      const sale = shop.sales.find(id);
+      return (sale && toReferencedSale(sale)) ?? [];
+    });
     return {
       ...toHead(shop, number),
       shifts: parts.map((part) => ({ ...toDepositShift(shop.shifts.view(part.shift) as ClosedShift, part), isRecounted: false })),
-      checks: record.checks.flatMap((id) => {
-        const sale = shop.sales.find(id);
-        return (sale && toReferencedSale(sale)) ?? [];
-      }),
+      checks: groupChecks(checks).flatMap(({ sales }) => sales),
     };
   }
 

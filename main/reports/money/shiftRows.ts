@@ -33,7 +33,6 @@ export function toShiftRows({ totals, closed, corrections, ...shift }: ShiftRepo
     cashIn: { cents: totals.cashIn },
     cashOut: { cents: totals.cashOut },
     drops: { cents: totals.drops ?? 0 },
-    dropsBack: { cents: totals.dropsBack ?? 0 },
     expected: { cents: shift.expected },
     firstFloat: floats[0] && { cents: floats[0].from },
     floatCorrectedBy: listNames(

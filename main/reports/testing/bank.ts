@@ -27,7 +27,7 @@ export class Bank {
   visit(): void {
     const { dice, waiting } = this;
     const drawers = waiting.filter(() => dice.chance(0.8));
-    if (drawers.length === 0 || dice.chance(0.3)) return;
+    if (sumParts(drawers.map(countForBank)) < 700 || dice.chance(0.3)) return;
     if (drawers.length < waiting.length) this.evening.happenings.add('shift left for the next deposit');
     const way = dice.pick(['honest', 'honest', 'recount after a deposit', 'deposit taken back']);
     const bag = this.fill(drawers, 'mia');
@@ -49,7 +49,7 @@ export class Bank {
 
   private fill(drawers: readonly Drawer[], clerk: string): Bag {
     const bag = { clerk, parts: new Map(drawers.map((drawer) => [drawer, countForBank(drawer)])) };
-    const total = [...bag.parts.values()].reduce((sum, { cash, drops, checks }) => sum + cash + drops + checks, 0);
+    const total = sumParts([...bag.parts.values()]);
     const shifts = [...bag.parts].map(([{ number }, shown]) => ({ shift: number, shown }));
     this.evening.run('deposit', { op: 'bank', action: { kind: 'make', total, shifts } }, { kiosk: 1, clerk });
     this.bags.push(bag);
@@ -60,4 +60,8 @@ export class Bank {
 /** Returns what a closed drawer has for the bank, by its latest count. */
 export function countForBank({ counts, float, paid, checks }: Drawer) {
   return { cash: counts.at(-1)!.cents - float, drops: paid.drop, checks: checks.found };
+}
+
+function sumParts(parts: readonly ReturnType<typeof countForBank>[]): number {
+  return parts.reduce((sum, { cash, drops, checks }) => sum + cash + drops + checks, 0);
 }

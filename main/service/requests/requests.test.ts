@@ -40,7 +40,14 @@ it.each([
     send: (command: Command) => catchUp().then(() => ({ kind: 'applied', result: applyOne(shop, command) })),
   };
   const engine = { shop, ...fakeLookUps(shop), isOnline: true };
-  const deps = { engine, submitter, self: { id: 2 }, driver: { confirm: catchUp }, cards: { enter: () => null }, outbox: { on: () => {} } };
+  const deps = {
+    engine,
+    submitter,
+    self: { id: 2 },
+    driver: { confirm: catchUp },
+    cards: { mark: (command: unknown) => command, enter: () => null },
+    outbox: { on: () => {} },
+  };
   const response = await new Requests(deps as unknown as HandlerDeps, {} as ClerkSession).handle(
     { op: 'shift', action: { kind: 'close', counted: 10 }, id: 'x' },
     { kind: 'operator', caller: { hasLeft: () => false, waitForTurn: async () => {} } },

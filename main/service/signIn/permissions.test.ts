@@ -78,11 +78,8 @@ const CASES: Readonly<Record<string, Case>> = {
   'search will-call, or hand a sale over': of('will-call elm', `pick-up ${CASH_SALE}`),
   'list the refunds that are due': of('refunds'),
   'reprint or replace tickets': of(`reprint ${CASH_SALE}`, `replace ${CASH_SALE}`),
-  'claim or confirm a print, as the queue does': of(
-    { op: 'print', ...FIRST_TICKET },
-    { op: 'confirm', ...FIRST_TICKET },
-    { op: 'paid', sale: CASH_SALE },
-  ),
+  'claim or confirm a print, as the queue does': of({ op: 'print', ...FIRST_TICKET }, { op: 'confirm', ...FIRST_TICKET }),
+  'record an approved card, as the outbox does': of({ op: 'paid', sale: CASH_SALE }),
 
   'open a shift': { ...of('shift open 100'), shiftOf: null },
   'pay out': of(PAY_OUT, `${PAY_OUT} --shift 1`),

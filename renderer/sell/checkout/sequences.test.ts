@@ -118,14 +118,11 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
     hold() {
       counter.dispatch({ type: 'take_hold', event: MATCH.id, hold: HOLD.id });
       if (customer.hold !== null && customer.counts.size > 0) return;
-      const earlier = customer.counts.size > 0 ? -1 : waiting.findIndex(({ hold }) => hold === HOLD.id);
+      if (customer.counts.size > 0) waiting.push(customer);
+      const earlier = waiting.findIndex(({ hold }) => hold === HOLD.id);
       typed = '';
-      if (earlier !== -1) {
-        customer = waiting.splice(earlier, 1)[0]!;
-        return;
-      }
-      [customer.hold, customer.tender] = [HOLD.id, EXACT_CASH];
-      setCount('match/adult', (customer.counts.get('match/adult') ?? 0) + HOLD.n);
+      customer = earlier === -1 ? { ...newCustomer(), hold: HOLD.id } : waiting.splice(earlier, 1)[0]!;
+      if (earlier === -1) setCount('match/adult', HOLD.n);
     },
     clear(n) {
       counter.press('Escape');

@@ -14,9 +14,4 @@ export const depositErrors = {
   deposit_too_large: (max, areChecks) => `eine Einzahlung hat höchstens ${max} ${areChecks ? 'Schecks' : 'Schichten'}; bitte aufteilen`,
   deposit_unknown: (deposit) => `die Einzahlung ${deposit} gibt es nicht; ihre Nummer auf dem Beleg prüfen`,
   deposit_taken_back: (deposit) => `Einzahlung ${deposit} wurde schon zurückgenommen; in der Liste der Einzahlungen nachsehen`,
-  lost_banked: () =>
-    'diese Einzahlungen werden nicht übernommen, weil eine ihrer Schichten hier unbekannt oder schon eingezahlt ist. Ihre Belege aufbewahren',
-  lost_deposit: (time, amount, bag, isTakenBack) =>
-    `Einzahlung von ${amount}, ${time}${bag === '' ? '' : `, Tasche ${bag}`}${isTakenBack ? ', zurückgenommen' : ''}`,
-  lost_earlier_deposit: (time, isTakenBack) => `die Schichten vor ${time} sind eingezahlt${isTakenBack ? ', zurückgenommen' : ''}`,
 } satisfies Partial<Catalogue['errors']>;

@@ -85,6 +85,11 @@ export const handInErrors = {
 
   lost_movement: (shift, kiosk, direction, amount, reason) =>
     `Schicht ${shift}, Kiosk ${kiosk}: ${direction === 'in' ? 'Einlage' : 'Entnahme'} von ${amount} (${reason})`,
+  lost_banked: () =>
+    'diese Einzahlungen werden nicht übernommen, weil eine ihrer Schichten hier unbekannt oder schon eingezahlt ist. Ihre Belege aufbewahren',
+  lost_deposit: (time, amount, bag, isTakenBack) =>
+    `Einzahlung von ${amount}, ${time}${bag === '' ? '' : `, Tasche ${bag}`}${isTakenBack ? ', zurückgenommen' : ''}`,
+  lost_earlier_deposit: (time, isTakenBack) => `die Schichten vor ${time} sind eingezahlt${isTakenBack ? ', zurückgenommen' : ''}`,
   lost_drop: (shift, kiosk, amount) => `Schicht ${shift}, Kiosk ${kiosk}: ${amount} in den Tresor`,
   lost_take_back: (shift, kiosk, amount) => `Schicht ${shift}, Kiosk ${kiosk}: Abschöpfung von ${amount} zurückgenommen`,
   lost_starting_cash: (shift, kiosk, amount) => `Schicht ${shift}, Kiosk ${kiosk}: Anfangsbestand ${amount}`,

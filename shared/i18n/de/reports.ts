@@ -385,7 +385,6 @@ export const csv: Catalogue['csv'] = {
     cashIn: 'Einlagen',
     cashOut: 'Entnahmen',
     drops: 'Abschöpfungen',
-    dropsBack: 'zurückgenommene Abschöpfungen',
     checksToDeposit: 'Schecks zur Bank',
     toDeposit: 'Zur Bank',
     check: 'Scheck',

@@ -12,9 +12,4 @@ export const depositErrors = {
   deposit_too_large: (max: number, areChecks: boolean) => `a deposit has at most ${max} ${areChecks ? 'checks' : 'shifts'}; make two`,
   deposit_unknown: (deposit: number) => `there is no deposit ${deposit}; check its number on the slip`,
   deposit_taken_back: (deposit: number) => `deposit ${deposit} was already taken back; look at the list of deposits`,
-  lost_banked: () =>
-    'these deposits are not entered, because one of their shifts is unknown here or is deposited already. Keep their slips',
-  lost_deposit: (time: string, amount: string, bag: string, isTakenBack: boolean) =>
-    `deposit of ${amount}, ${time}${bag === '' ? '' : `, bag ${bag}`}${isTakenBack ? ', taken back' : ''}`,
-  lost_earlier_deposit: (time: string, isTakenBack: boolean) => `the shifts before ${time} are banked${isTakenBack ? ', taken back' : ''}`,
 } as const;

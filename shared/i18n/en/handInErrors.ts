@@ -87,6 +87,11 @@ export const handInErrors = {
 
   lost_movement: (shift: number, kiosk: number, direction: 'in' | 'out', amount: string, reason: string) =>
     `shift ${shift}, kiosk ${kiosk}: paid ${direction === 'in' ? 'in' : 'out'} ${amount} (${reason})`,
+  lost_banked: () =>
+    'these deposits are not entered, because one of their shifts is unknown here or is deposited already. Keep their slips',
+  lost_deposit: (time: string, amount: string, bag: string, isTakenBack: boolean) =>
+    `deposit of ${amount}, ${time}${bag === '' ? '' : `, bag ${bag}`}${isTakenBack ? ', taken back' : ''}`,
+  lost_earlier_deposit: (time: string, isTakenBack: boolean) => `the shifts before ${time} are banked${isTakenBack ? ', taken back' : ''}`,
   lost_drop: (shift: number, kiosk: number, amount: string) => `shift ${shift}, kiosk ${kiosk}: safe drop of ${amount}`,
   lost_take_back: (shift: number, kiosk: number, amount: string) => `shift ${shift}, kiosk ${kiosk}: safe drop of ${amount} taken back`,
   lost_starting_cash: (shift: number, kiosk: number, amount: string) => `shift ${shift}, kiosk ${kiosk}: starting cash of ${amount}`,

@@ -382,7 +382,6 @@ export const csv = {
     cashIn: 'cash in',
     cashOut: 'cash out',
     drops: 'safe drops',
-    dropsBack: 'safe drops taken back',
     checksToDeposit: 'checks to deposit',
     toDeposit: 'to deposit',
     check: 'check',

@@ -13,7 +13,7 @@ export const depositWords = {
   help: [
     {
       usage: 'deposit [today|yesterday|DATE] [LAST_DATE]',
-      description: 'what the shifts that were closed on these days have for the bank, deposited or not, with each check',
+      description: 'what the shifts closed on these days have for the bank, deposited or not, with each check',
     },
   ],
   parse(words, site): DepositRequest {

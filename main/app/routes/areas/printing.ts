@@ -50,7 +50,7 @@ export function createPrintRoutes(deps: RouteDeps) {
     if (!receipt && awaitsPickUp(sale)) return PRINT_ACCESS;
     const isRest = !receipt && sale?.rest !== undefined && tickets?.every((ticket) => includesTicket(sale.rest!.tickets, ticket));
     if (isRest) return PRINT_ACCESS;
-    if (!receipt && sale !== null && isPickedUpElsewhere(sale, service.view().kiosk.id)) return ['reprint'];
+    if (!receipt && sale?.pickedUp !== undefined && isPickedUpElsewhere(sale, service.view().kiosk.id)) return ['reprint'];
     const { items = [], receipts = 0, reversals = [] } = sale ?? {};
     const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),

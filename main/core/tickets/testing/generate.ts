@@ -42,7 +42,7 @@ const LONG_LIST_CHANCES = [0, 0, 0.05, 0.05, 0.05, 0.2, 0.2, 1];
 const COMMON_OPS = ['buy', 'buy', 'buy', 'import', 'import', 'admit', 'admit', 'void', 'lend', 'shift', 'list', 'hold', 'event'];
 
 /** The optional fields without which most commands would be refused. */
-const USUAL_FIELDS = ['sale', 'secret'];
+const USUAL_FIELDS = ['sale', 'secret', 'added'];
 
 type Candidates = Readonly<Record<string, readonly unknown[]>>;
 
@@ -176,6 +176,7 @@ export class LogGenerator {
     const list = pickFrom(lists.current);
     const fresh = `r${commandCount}`;
     const usedIds = [`r${commandCount - random.int(0, 5)}`, sale?.requestId];
+    const amount = random.pick([1, 2, 40]);
     const times = [random.int(-2, 30), random.int(-2, 30)].map((hours) => new Date(START + hours * HOUR_MS).toISOString());
     return {
       requestId: random.chance(0.05) ? usedIds : [fresh],
@@ -209,6 +210,10 @@ export class LogGenerator {
       hold: holds,
       replaces: holds,
       shift: [shifts.lastShiftNumber],
+      deposit: [1],
+      // A deposit is refused unless its total is right. So the amount that is added is often all of it.
+      total: [amount],
+      cents: [amount],
       list: [list?.id],
       count: [list?.draft?.count],
       id: [list?.draft?.id ?? `id${random.int(0, 2)}`],
