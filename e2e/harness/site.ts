@@ -224,7 +224,8 @@ export class Site {
     for (const deadline = performance.now() + CONVERGE_TIMEOUT_MS; ; await sleep(POLL_INTERVAL_MS)) {
       const responses = await Promise.all(kiosks.map((kiosk) => this.askUntilOk<ShowResponse>(kiosk, { op: 'show' })));
       const states = new Set(responses.map(({ state }) => `${state.applied} ${state.hash}`));
-      if (states.size === 1) return responses[0]!;
+      // Kiosks that have not founded their site yet agree too.
+      if (states.size === 1 && responses[0]!.state.applied > 0) return responses[0]!;
       if (performance.now() > deadline) throw new Error(`the logs differ: ${[...states].join(', ')}`);
     }
   }

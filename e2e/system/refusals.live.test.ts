@@ -34,6 +34,7 @@ const listTemplates = (sale: string, hold: string, saleRequest: string, folder: 
   `reprint <${sale}|1.1>`,
   `pick-up <${sale}|1.1>`,
   `cancel <${saleRequest}|used>`,
+  `{"op":"paid","sale":"<${sale}|1.1>"}`,
   ...['print', 'confirm'].map((op) => `{"op":"${op}","sale":"<${sale}|1.1>","tickets":[{"event":"gala","number":<1|77>}]}`),
   ...['', '--undo'].map((action) => `admit --sale <${sale}|1.1> --count <1|77> --event <gala|off> ${action}`),
   ...['', '--out', '--undo'].flatMap((action) => [

@@ -157,10 +157,14 @@ describe('the last release', () => {
     await expect.poll(() => clerk.sold).toBeGreaterThan(0);
 
     const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' }, timeoutMs: BACKUP_TIMEOUT_MS });
-    const makeLeader = async (kiosk: number, turn = 'first') => {
-      await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}-${turn}` });
-      return expect.poll(async () => (await site.status(1)).leader).toBe(kiosk);
-    };
+    // On a busy machine, an election may undo a hand-over at once.
+    const makeLeader = (kiosk: number) =>
+      expect
+        .poll(async () => {
+          await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: randomUUID() });
+          return (await site.status(1)).leader;
+        })
+        .toBe(kiosk);
     for (const kiosk of KIOSKS) {
       const soldBeforeStop = clerk.sold;
       expect(await site.kill(kiosk, 'SIGTERM')).toBe(0);
@@ -179,7 +183,7 @@ describe('the last release', () => {
       await expect.poll(async () => (await site.status(kiosk)).applied).toBeGreaterThanOrEqual(committed);
       if (kiosk === 2) {
         // A new follower learns by itself beside an old one. On a busy machine, the Commit is sometimes first.
-        await makeLeader(1, 'again');
+        await makeLeader(1);
         await expect.poll(() => traceSale(2)).toEqual({ voters: [1], isCounted: true });
       }
       if (kiosk !== 1) continue;

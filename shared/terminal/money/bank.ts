@@ -22,14 +22,13 @@ import { formatCheck, formatSums, listContents, parseDay } from './deposit';
 
 const MAKE_USAGE = 'bank <money> [--shifts N,...] [--bag TEXT]';
 const EARLIER_USAGE = 'bank earlier DATE|none';
-const TAKE_BACK_USAGE = 'bank take-back N --reason TEXT';
 const REASON_OPTION = { reason: REASON_LENGTH_MAX };
 
 export const bankWords = {
   help: [
     { usage: MAKE_USAGE, description: 'record a bag for the bank with this much in it; by default it has all shifts that wait' },
     { usage: 'bank ... --add MONEY --reason TEXT', description: 'the bag also has this money, which was in no drawer' },
-    { usage: TAKE_BACK_USAGE, description: 'a deposit was recorded by mistake; its shifts wait again' },
+    { usage: 'bank take-back N --reason TEXT', description: 'a deposit was recorded by mistake; its shifts wait again' },
     { usage: EARLIER_USAGE, description: 'once after the update: the shifts up to this day are banked' },
   ],
   parse(words, site): BankRequest {
@@ -45,7 +44,7 @@ export const bankWords = {
     if (words[0] === 'take-back') {
       const { positional, options } = splitOptions(words.slice(1), REQUEST_OPTIONS, { texts: REASON_OPTION });
       const [deposit, reason] = [
-        parseDepositNumber(requireOneArgument(positional, `say which deposit: ${TAKE_BACK_USAGE}`)),
+        parseDepositNumber(requireOneArgument(positional, 'say which deposit: bank take-back N --reason TEXT')),
         options.get('reason'),
       ];
       if (reason === undefined) throw new ParseError('say why: --reason TEXT');
