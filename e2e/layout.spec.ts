@@ -84,7 +84,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     if (screen === 'Protocol') await expect(page.getByTestId('protocol-sentence')).toBeVisible();
     yield screen.toLowerCase();
     if (screen === 'Reports') {
-      await page.locator('.tabs > button').nth(1).click();
+      await page.locator('.report-tabs > button').nth(1).click();
       await page.getByTestId('drawers').locator('summary').click();
       await page.getByTestId('drawers').getByText('Supplies').waitFor();
       yield 'drawers';

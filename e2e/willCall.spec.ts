@@ -54,7 +54,7 @@ test('a sale is picked up at another window, and two windows that hand one over 
     await cluster.askUntilOk(3, { op: 'buy', items: [{ n: 3 }], pickUp: 'Yun Park', id: 'park' });
     for (const page of [seller, other]) await page.getByLabel('Search by name').fill('park');
     await press(seller, 'Hand over to Yun Park');
-    for (const index of [0, 2]) await seller.getByRole('dialog').getByRole('checkbox').nth(index).click();
+    for (const index of [0, 2]) await seller.getByRole('dialog').locator('.preview').nth(index).click();
     await press(seller.getByRole('dialog'), /^Print/, 'Done');
     await expect(other.locator('.pick-up')).toContainText('1 of 3 picked up');
     await auditScreen(other, 'picked-up-in-part');
@@ -66,6 +66,17 @@ test('a sale is picked up at another window, and two windows that hand one over 
     await expect(seller.locator('.pick-up')).toContainText(/3 tickets.*Picked up at/);
   });
 
+  await test.step('a card sale may not be paid until its seller has tapped Approved', async () => {
+    await call(seller, 'execute', { op: 'buy', items: [{ n: 1 }], payment: { kind: 'card' }, pickUp: 'Xu', id: 'card' });
+    await other.getByLabel('Search by name').fill('xu');
+    await press(other, 'Hand over to Xu');
+    const warning = other.getByRole('dialog').getByText('Check the card terminal of kiosk 1');
+    await expect(warning).toBeVisible();
+    await press(seller, 'Approved');
+    await expect(warning).toBeHidden();
+    await press(other.getByRole('dialog'), 'Print', 'Done');
+  });
+
   await cluster.askUntilOk(3, { op: 'buy', items: [{ n: 30 }], pickUp: 'Grundschule am Ulmenweg, Klasse 4b', id: 'class' });
   await saveSettings(other, { language: 'de' });
   await other.reload();
@@ -73,6 +84,7 @@ test('a sale is picked up at another window, and two windows that hand one over 
   await expect(other.locator('.pick-up')).toHaveText([
     /^Elm School.*Abgeholt/,
     /Wartet auf Abholung/,
+    /^Xu.*Abgeholt/,
     /^Yun Park.*Abgeholt/,
     /^Zoë Müller.*Abgeholt/,
   ]);

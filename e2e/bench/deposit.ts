@@ -70,7 +70,7 @@ async function measureDay(site: Site): Promise<Record<string, number>> {
   figures['deposit in the client'] = await time(() => ask({ op: 'deposit' }));
   await page.goToScreen('Reports');
   await page.waitFor('[data-testid="report"]');
-  const tab = await page.locate('.tabs > button', 'Drawers');
+  const tab = await page.locate('.report-tabs > button', 'Drawers');
   const readProcessorMs = page.app.measureShortTime();
   await page.tapAt(tab);
   await page.waitFor('.deposit-amount');

@@ -188,10 +188,11 @@ test('a card sale is made first, and its question stays until a clerk answers it
     expect(await cluster.ask(1, { op: 'payment', sale, payment: { kind: 'cash' } })).toMatchObject({ said: { code: 'shift_final' } });
   });
 
-  await test.step('a dead kiosk’s card sale is offered with a warning', async () => {
+  await test.step('a dead kiosk’s card sale is offered without a warning, if nobody was asked for its card', async () => {
     await cluster.askUntilOk(2, { op: 'buy', items: [{ n: 1 }], payment: { kind: 'card' } });
     await cluster.kill(2);
     await goToScreen(page, 'Printing');
-    await expect(page.getByText('Check the card terminal of kiosk 2')).toBeVisible();
+    await expect(page.getByText('Its kiosk can’t be reached')).toBeVisible();
+    await expect(page.getByText('Check the card terminal of kiosk 2')).toBeHidden();
   });
 });

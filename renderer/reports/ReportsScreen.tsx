@@ -74,7 +74,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       title={messages.nav.reports}
       className="reports"
       filters={
-        <div className="tabs">
+        <div className="report-tabs">
           {TABS.map((name) => (
             <button key={name} type="button" aria-pressed={name === tab} onClick={() => setTab(name)}>
               {texts[name]}

@@ -132,8 +132,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
 }
 
 /** Says whether some tickets of a sale were refunded, undone or cancelled. */
-function nameReversals({ status }: SaleView, reversals: SaleView['reversals']): string {
-  return nameOutcome({ status: status === 'cancelled' ? status : 'void', reversals });
+function nameReversals({ status, payment }: SaleView, reversals: SaleView['reversals']): string {
+  return nameOutcome({ status: status === 'cancelled' ? status : 'void', payment, reversals });
 }
 
 /** Says how a refund has gone back, if the payment does not. */

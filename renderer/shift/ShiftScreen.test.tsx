@@ -321,7 +321,7 @@ describe('the report', () => {
     await open(shift, [shift]);
     expect(listRows()).toEqual([
       'Cancelled or payment failed since: 2 sales, Cash -$11.00',
-      'Cancelled or payment failed since: 1 sale, Card -$6.00',
+      'Cancelled or payment failed since: Card -$6.00',
       '3 sales reported since, Cash $40.00',
       '4 sales reported since, Card $52.00',
       '5 sales reported since, Free $0.00',

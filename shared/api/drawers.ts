@@ -175,6 +175,8 @@ export interface ClosedDrawer extends DrawerFigures, ShiftHeader {
   readonly checkList: readonly DrawerCheck[];
   /** Omitted if there are none. */
   readonly takenBack?: readonly DropTakenBack[];
+  /** What its Z report has by check and on invoice, after refunds. Omitted unless a sale has failed or was cancelled since. */
+  readonly onZ?: Readonly<Record<ReferencedKind, number>>;
   /** All that its Z report lists, whatever the day. */
   readonly reductions: ReductionSums;
   /** See `ShiftReport.spansRecovery`. */

@@ -188,10 +188,10 @@ export function listCashFlow({ float, totals, closed }: ShiftView, { shift: text
 export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift, reserve, payment }: Catalogue): readonly ReportLine[] {
   if (closed === null) return [];
   const { cancelledSince: cancelled, reportedSince: reported } = closed;
-  const listSums = (sums: TotalsByPaymentKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
+  const listSums = (sums: TotalsByPaymentKind, label: (sales: number | null, kind: string) => string, sign: 1 | -1) =>
     SHIFT_PAYMENT_KINDS.filter((kind) => getTotals(sums, kind).sales > 0 || getTotals(sums, kind).cents > 0).map((kind) => ({
-      // A split payment is counted under cash, but has a card part too.
-      label: label(Math.max(1, getTotals(sums, kind).sales), payment.kinds[kind]),
+      // A split payment is counted under cash, but has a card part too. So nothing says how many sales the card's sum is of.
+      label: label(kind === 'card' && sums.cash.sales > 0 ? null : getTotals(sums, kind).sales || null, payment.kinds[kind]),
       cents: sign * getTotals(sums, kind).cents || 0,
     }));
   const changes = [

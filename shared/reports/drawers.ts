@@ -8,7 +8,8 @@ import {
   type ReductionSums,
 } from '../api/drawers';
 import { groupBy } from '../domain/groupBy';
-import { isSafeMovement, sumSinceClosing } from '../domain/money/shifts';
+import { REFERENCED_KINDS, type ReferencedKind } from '../domain/money/bankChecks';
+import { getTotals, isSafeMovement, sumSinceClosing } from '../domain/money/shifts';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import { defineOwed, defineReferenced } from './bankChecks';
 import { defineDepositByShift, defineDepositChecks, defineDrops, listDrops } from './deposit';
@@ -44,7 +45,8 @@ export function listDrawerTables(report: DrawersReport, paid: PeriodMovements | 
 export function defineReductions({ totals }: DrawersReport, paid: PeriodMovements | undefined, text: ReportText) {
   const { tables, reports, safeDrop } = text.messages;
   const texts = reports.reductions;
-  const drops = listDrops(paid).filter(({ kind }) => kind === 'drop');
+  const takenBack = new Set(listDrops(paid).flatMap(({ drop }) => drop ?? []));
+  const drops = listDrops(paid).filter(({ kind, requestId = '' }) => kind === 'drop' && !takenBack.has(requestId));
   return defineTable(
     [
       ...REDUCTION_KINDS.map((kind) => ({ name: texts.kinds[kind], ...totals.reductions[kind] })),
@@ -268,10 +270,10 @@ function defineClosedShifts({ shifts }: DrawersReport, text: ReportText) {
 function defineChanges({ shifts }: DrawersReport, text: ReportText) {
   const { tables, reports, shift: labels, payment } = text.messages;
   const texts = reports.drawerFigures;
-  const rows = shifts.flatMap(({ shift, closed, expected, card, short }) => {
-    const toRow = (figure: string, notes: Phrase[], onZ: number, now: number) => ({ shift, figure, notes, onZ, now });
-    const explain = (kind: 'cash' | 'card', figure: string, now: number) => {
-      const [reported, cancelled] = [closed.reportedSince?.[kind].cents ?? 0, closed.cancelledSince?.[kind].cents ?? 0];
+  const rows = shifts.flatMap(({ shift, closed, expected, card, short, onZ }) => {
+    const toRow = (figure: string, notes: Phrase[], before: number, now: number) => ({ shift, figure, notes, onZ: before, now });
+    const explain = (kind: 'cash' | 'card' | ReferencedKind, figure: string, now: number) => {
+      const [reported, cancelled] = [getTotals(closed.reportedSince, kind).cents, getTotals(closed.cancelledSince, kind).cents];
       const notes = [
         reported > 0 && texts.reportedSince(text.money(reported)),
         cancelled > 0 && texts.cancelledSince(text.money(cancelled)),
@@ -283,6 +285,7 @@ function defineChanges({ shifts }: DrawersReport, text: ReportText) {
       // Whoever has kept a sale's cash could otherwise make the shortage vanish, by saying that the sale was never paid.
       ...(closed.cancelledSince?.cash.cents && -closed.difference > short ? [toRow(texts.short, [], -closed.difference, short)] : []),
       ...explain('card', payment.kinds.card, card),
+      ...REFERENCED_KINDS.flatMap((kind) => (onZ ? explain(kind, payment.kinds[kind], onZ[kind] + sumSinceClosing(closed, kind)) : [])),
       ...(closed.recounts ?? []).map(({ reason, at, clerk, approver, counted }) => {
         const notes = [reason, text.time(at), text.clerk(clerk), approver !== null && labels.approvedBy(text.clerk(approver))];
         return toRow(labels.recount.amount, notes, closed.counted, counted);

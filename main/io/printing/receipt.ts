@@ -1,6 +1,6 @@
 import type { SaleView } from '../../../shared/api/service';
 import { groupByPackage } from '../../../shared/domain/events/packages';
-import { listPaybacks, type Payback } from '../../../shared/domain/money/payback';
+import { haveFailed, listPaybacks, type Payback } from '../../../shared/domain/money/payback';
 import { hasCash, isAllCash, isFree } from '../../../shared/domain/money/paymentKinds';
 import { computeTakings, sumMoney } from '../../../shared/domain/money/takings';
 import { CATALOGUES } from '../../../shared/i18n';
@@ -20,8 +20,8 @@ export function layOutReceipt(sale: SaleView, copy: number, context: PrintContex
   const money = (cents: number) => formatMoney(cents, site);
   const rowUnlessZero = (label: string, cents: number, style = {}) => (cents === 0 ? [] : [row(label, money(cents), style)]);
   const isRefund = sale.status === 'void';
-  const hasFailed = isRefund && sale.reversals.length > 0 && sale.reversals.every(({ unpaid, cashTaken }) => unpaid && !cashTaken);
-  const formatReturned = (tickets: readonly number[], isUnpaid = hasFailed) =>
+  const hasFailed = isRefund && haveFailed(sale) && !sale.reversals.some(({ cashTaken }) => cashTaken);
+  const formatReturned = (tickets: readonly number[], isUnpaid = isRefund && haveFailed(sale)) =>
     texts[isUnpaid ? 'unpaid' : 'refunded'](formatTicketRanges(tickets));
   const listRefunded = ({ tickets, states }: Item) => tickets.filter((_, index) => sale.status !== 'live' || states[index] === 'void');
   const layOutItem = (item: Item) => {

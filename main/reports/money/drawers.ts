@@ -9,13 +9,14 @@ import {
 } from '../../../shared/api/drawers';
 import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
 import { groupBy } from '../../../shared/domain/groupBy';
-import type { FollowedSale } from '../../../shared/domain/money/bankChecks';
+import type { FollowedSale, ReferencedKind } from '../../../shared/domain/money/bankChecks';
 import { shareOut } from '../../../shared/domain/money/payback';
 import {
   type Cancellation,
   type ClosedShift,
   type Correction,
   getLatestCount,
+  getTotals,
   type ShiftRefund,
   type ShiftView,
   sumSinceClosing,
@@ -244,6 +245,7 @@ function isOfPeriod({ sales }: ShopReader, { at, sale }: Correction, query: Repo
 function toClosedDrawer(shop: ShopReader, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {
   const { float, totals, closed } = view;
   const { expected, counted, difference, checks } = getLatestCount(closed);
+  const sumNet = (kind: ReferencedKind) => getTotals(totals.sold, kind).cents - getTotals(totals.back, kind).cents;
   return {
     ...toShiftHeader(view),
     shifts: 1,
@@ -260,6 +262,7 @@ function toClosedDrawer(shop: ShopReader, view: ClosedShift, reversals: ShiftRev
     missingChecks: checks?.missingCents ?? 0,
     checkList: listChecks(shop, view),
     ...(totals.dropsBack && { takenBack: shop.shifts.takenBack.filter(({ shift }) => shift === view.shift) }),
+    ...(closed.cancelledSince && { onZ: { check: sumNet('check'), invoice: sumNet('invoice') } }),
     closed,
     reductions: sumShiftReductions(reversals.refunds.values(), reversals.cancellations, corrections),
     spansRecovery: spansRecovery(shop, view),

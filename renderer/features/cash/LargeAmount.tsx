@@ -42,7 +42,7 @@ export function RefundDue({ refund, currency, isPlanned }: { refund: Refund; cur
 /** Says what a failed payment takes off the books, and what becomes of the sale's earlier refunds. */
 export function describeFailure({ failed = 0, noLongerOwed = 0 }: { failed?: number; noLongerOwed?: number }, currency: string): string[] {
   return [
-    ...(failed > 0 ? [messages.voiding.unpaid(formatMoney(failed, currency))] : []),
+    ...(failed > 0 ? [messages.voiding.unpaid(formatMoney(failed + noLongerOwed, currency))] : []),
     ...(noLongerOwed > 0 ? [messages.checks.askBack(formatMoney(noLongerOwed, currency))] : []),
   ];
 }

@@ -1,16 +1,17 @@
 /** What has become of a sale, in the same words on every screen. */
 import { type ActionView, findSaleAction } from '../../../shared/api/actions';
 import type { KioskView, SaleView } from '../../../shared/api/service';
+import { haveFailed } from '../../../shared/domain/money/payback';
 import { routeQuery, useQuery } from '../../api/queries';
 import { messages } from '../../messages';
 
 /** Returns a sale's status, and tells an undo and a failed payment from a refund. */
-export function findOutcome({ status, reversals }: Pick<SaleView, 'status' | 'reversals'>) {
+export function findOutcome({ status, payment, reversals }: Pick<SaleView, 'status' | 'payment' | 'reversals'>) {
   if (status !== 'void' || reversals.length === 0) return status;
-  return reversals.every(({ unpaid }) => unpaid) ? 'unpaid' : reversals.every(({ isUndo }) => isUndo) ? 'undone' : status;
+  return haveFailed({ payment, reversals }) ? 'unpaid' : reversals.every(({ isUndo }) => isUndo) ? 'undone' : status;
 }
 
-export function nameOutcome(sale: Pick<SaleView, 'status' | 'reversals'>): string {
+export function nameOutcome(sale: Pick<SaleView, 'status' | 'payment' | 'reversals'>): string {
   return messages.sales.statuses[findOutcome(sale)];
 }
 

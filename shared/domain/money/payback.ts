@@ -2,6 +2,7 @@
  * What goes back when tickets are refunded or undone, or their payment has failed. The state machine, the question before the tap, the
  * receipt and the reports all ask `decidePayback`. Amounts are in cents. The page loads this file, so it must not import schemas.
  */
+import { isReferencedKind } from './bankChecks';
 import type { PaymentDetails } from './payment';
 import { isPaper } from './paymentKinds';
 import { addTakings, computeRefund, NO_REFUND, NO_TAKINGS, type Refund, sumMoney, type Takings } from './takings';
@@ -99,4 +100,9 @@ export function listPaybacks({ payment, status, total, reversals }: ReversedSale
 /** Returns what the business office still owes for these refunds. */
 export function sumOwed(paybacks: readonly Payback[]): number {
   return paybacks.reduce((sum, { back, noLongerOwed }) => sum + (back.owed ?? 0) - noLongerOwed, 0);
+}
+
+/** Reports whether these reversals are all for a failed payment. A check or an invoice fails as a whole, with the refunds that were owed. */
+export function haveFailed({ payment, reversals }: Pick<ReversedSale, 'payment' | 'reversals'>): boolean {
+  return reversals.length > 0 && (isReferencedKind(payment.kind) ? reversals.slice(-1) : reversals).every(({ unpaid }) => unpaid);
 }

@@ -42,7 +42,7 @@ export const deposit: Catalogue['deposit'] = {
   inThis: 'In dieser Einzahlung',
   inAnother: 'In einer anderen',
   dropsHint:
-    'Eine Abschöpfung wird mit ihrer Schicht eingezahlt, im Zeitraum von deren Abschluss. Im Tresor sollte für jede eine Tasche liegen.',
+    'Eine Abschöpfung wird mit ihrer Schicht eingezahlt, im Zeitraum von deren Abschluss. Für jede, die nicht zurückgenommen wurde, sollte eine Tasche im Tresor liegen.',
   cashOf: (shifts) => `Bargeld aus ${pluralize(shifts, 'Schicht', 'Schichten')}, ohne Anfangsbestand`,
   checkCount: (n) => pluralize(n, 'Scheck', 'Schecks'),
   preparedBy: 'Erstellt von',
@@ -73,8 +73,8 @@ export const deposits: Catalogue['deposits'] = {
   bagNumber: (bag) => `Tasche ${bag}`,
   noDrawer: (amount, kiosks) => `${amount} wurden ohne Kasse eingenommen (${kiosks}) und sind in keiner Schicht`,
   add: 'Betrag hinzufügen',
-  addHint: 'Für Geld, das in der Tasche ist, aber in keiner Kasse war.',
-  addReasons: { lost: 'Schicht ging verloren', noShift: 'Ohne Schicht verkauft' },
+  addHint: 'Für Geld, das in der Tasche ist, aber zu keiner der Schichten gehört.',
+  addReasons: { lost: 'Schicht ging verloren', noShift: 'Ohne Schicht verkauft', recount: 'Beim Nachzählen gefunden' },
   added: 'Hinzugefügt',
   addedFor: (reason) => `Hinzugefügt: ${reason}`,
   dropAdded: 'Nichts hinzufügen',
@@ -86,7 +86,7 @@ export const deposits: Catalogue['deposits'] = {
   takenBackBy: (name, time, reason) => `Zurückgenommen von ${name}, ${time}: ${reason}`,
   takeBack: 'Zurücknehmen',
   takeBackTitle: (name) => `Einzahlung ${name} zurücknehmen?`,
-  takeBackText: 'Ihre Schichten gelten wieder als nicht eingezahlt. Sie bleibt in der Liste und ist als zurückgenommen markiert.',
+  takeBackText: 'Die Schichten gelten wieder als nicht eingezahlt. Die Einzahlung bleibt als zurückgenommen in der Liste.',
   takeBackReasons: { shifts: 'Falsche Schichten', bag: 'Falsche Nummer' },
   changed: 'Seitdem geändert',
   changes: {

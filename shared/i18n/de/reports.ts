@@ -63,7 +63,7 @@ export const shift: Catalogue['shift'] = {
   difference: 'Differenz',
   cancelledCardSales: (n) => (n === 1 ? '1 abgebrochener Kartenverkauf' : `${n} abgebrochene Kartenverkäufe`),
   cancelledSince: (sales, kind) =>
-    `Seither abgebrochen oder Zahlung fehlgeschlagen: ${sales === 1 ? '1 Verkauf' : `${sales} Verkäufe`}, ${kind}`,
+    `Seither abgebrochen oder Zahlung fehlgeschlagen: ${sales === null ? '' : sales === 1 ? '1 Verkauf, ' : `${sales} Verkäufe, `}${kind}`,
   expectedWithout: 'Sollbestand ohne Abbrüche',
   differenceWithout: 'Differenz ohne Abbrüche',
   open: 'Schicht öffnen',
@@ -185,7 +185,7 @@ export const reports: Catalogue['reports'] = {
       deposit: 'Zur Bank',
     },
     afterRefunds: (amount) => `nach ${amount} Stornos und Erstattungen`,
-    afterTakingBack: (amount) => `ohne ${amount} zurückgenommene`,
+    afterTakingBack: (amount) => `nach Rücknahme von ${amount}`,
     inShifts: (n, all) => `in ${n} von ${pluralize(all, 'Schicht', 'Schichten')}`,
     stillOpen: 'noch offen',
     opened: (time) => `geöffnet ${time}`,

@@ -314,7 +314,7 @@ export const reserve: Catalogue['reserve'] = {
   countUncertain: (kiosk) =>
     `Der Betrag weicht ab, aber Kiosk ${kiosk} ist getrennt und hat vielleicht mehr verkauft. Schließen Sie möglichst später.`,
   holderUnreachable: (kiosk) => `Kiosk ${kiosk} ist nicht erreichbar. Im Bericht fehlt, was er seither aus seinem Vorrat verkauft hat.`,
-  reportedSince: (n, kind) => `${formatSaleCount(n)} seither gemeldet, ${kind}`,
+  reportedSince: (n, kind) => `${n === null ? 'Verkäufe' : formatSaleCount(n)} seither gemeldet, ${kind}`,
   expectedWith: 'Sollbestand mit Nachträgen',
   differenceWith: 'Differenz mit Nachträgen',
   corrected: 'Berichtigte Differenz',

@@ -61,8 +61,8 @@ export const shift = {
   counted: 'Counted',
   difference: 'Difference',
   cancelledCardSales: (n: number) => (n === 1 ? '1 cancelled card sale' : `${n} cancelled card sales`),
-  cancelledSince: (sales: number, kind: string) =>
-    `Cancelled or payment failed since: ${sales === 1 ? '1 sale' : `${sales} sales`}, ${kind}`,
+  cancelledSince: (sales: number | null, kind: string) =>
+    `Cancelled or payment failed since: ${sales === null ? '' : sales === 1 ? '1 sale, ' : `${sales} sales, `}${kind}`,
   expectedWithout: 'Expected without them',
   differenceWithout: 'Difference without them',
   open: 'Open a shift',

@@ -319,7 +319,7 @@ export const reserve = {
   answerNotInReport: 'A cancellation or a change to cash waits for the network, and is not in this report.',
   holderUnreachable: (kiosk: number) => `Kiosk ${kiosk} can’t be reached. This report lacks what it has sold from its reserve since.`,
   countUncertain: (kiosk: number) => `The count differs, but kiosk ${kiosk} is cut off and may have sold more. If you can, close later.`,
-  reportedSince: (n: number, kind: string) => `${formatSaleCount(n)} reported since, ${kind}`,
+  reportedSince: (n: number | null, kind: string) => `${n === null ? 'Sales' : formatSaleCount(n)} reported since, ${kind}`,
   expectedWith: 'Expected after these changes',
   differenceWith: 'Difference after these changes',
   corrected: 'Corrected difference',

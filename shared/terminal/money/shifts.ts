@@ -1,5 +1,6 @@
 import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest, type ShiftsResponse } from '../../commands/money/shifts';
 import { SHIFT_NUMBER_MAX } from '../../domain/ids';
+import { REFERENCED_KINDS } from '../../domain/money/bankChecks';
 import {
   type CashMovement,
   type Correction,
@@ -79,6 +80,10 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
       : [
           `  ${formatAmount(cashSince)} in cash sales reported or cancelled since closing: ${formatAmount(expected + cashSince)} expected, difference ${formatAmount(closed!.difference - cashSince)}`,
         ]),
+    ...(['card', ...REFERENCED_KINDS] as const).flatMap((kind) => {
+      const cents = closed === null ? 0 : sumSinceClosing(closed, kind);
+      return cents === 0 ? [] : `  ${formatAmount(cents)} in ${kind} sales reported, cancelled or failed since closing`;
+    }),
     ...(closed?.recounts ?? []).map(
       (entry) =>
         `  ${formatTime(entry.at)} recounted ${formatAmount(entry.counted)}, difference ${formatAmount(entry.counted - getLatestCount(closed!).expected)}, ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,

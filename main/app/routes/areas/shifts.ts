@@ -49,7 +49,8 @@ export async function printShiftReport({ kiosk, queue, getPrintDeps }: RouteDeps
 export async function printDropSlip({ kiosk, queue, getPrintDeps }: RouteDeps, shift: number, drop: string) {
   const clerk = getClerkId(kiosk.session);
   const report = await findShiftReport(kiosk, shift);
-  const movement = report?.movements.find(({ requestId }) => requestId === drop);
+  // A drop that was taken back has no bag any more, so its slip is that of taking it back.
+  const movement = report?.movements.findLast((entry) => entry.requestId === drop || entry.drop === drop);
   if (report === null || movement === undefined) throw appError('no_permission');
   const slip = layOutDropSlip(movement, report, kiosk.reports.kioskName(report.kiosk), getPrintDeps());
   return queue.addReport({ shift, z: null, drop }, slip, clerk);

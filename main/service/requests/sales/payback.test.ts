@@ -1,4 +1,5 @@
 /** Takes every kind of payment through every way of giving tickets back, and compares all that names an amount with the test's own drawers. */
+
 import { expect, it } from 'vitest';
 import { quoteRefund, type RefundFacts } from '../../../../shared/api/refundQuote';
 import type { Command } from '../../../../shared/commands';
@@ -7,6 +8,9 @@ import { HOUR_MS, UNDO_WINDOW_MS } from '../../../../shared/constants';
 import { PAYMENT_KINDS } from '../../../../shared/domain/money/money';
 import { CATALOGUES } from '../../../../shared/i18n';
 import { formatMoney } from '../../../../shared/i18n/formatters';
+import { listDrawerTables } from '../../../../shared/reports/drawers';
+import { createReportText } from '../../../../shared/reports/text';
+import { shiftsWords } from '../../../../shared/terminal/money/shifts';
 import { byDepth } from '../../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { ShopState } from '../../../core/tickets';
@@ -158,7 +162,8 @@ async function play({ kind, step, isClosed, kiosk }: Case, random: Random): Prom
     venueSettings: () => site,
     kioskName: String,
   } as unknown as ReportsDeps);
-  const { statement, shifts, cards, owed, referenced } = (await reports.report({})).drawers!;
+  const report = (await reports.report({})).drawers!;
+  const { statement, shifts, cards, owed, referenced } = report;
   expect(statement.lines, 'the statement').toMatchObject({ unexplained: 0, noDrawer: 0, countedElsewhere: 0, takenElsewhere: 0, over: 0 });
   for (const { shift, expected, card, reductions } of shifts) {
     expect({ cash: expected, card }, `shift ${shift}`).toEqual(drawers[shift - 1]);
@@ -175,6 +180,14 @@ async function play({ kind, step, isClosed, kiosk }: Case, random: Random): Prom
     'what is owed',
   ).toEqual([before.billed, due.owed - noLongerOwed].filter((cents) => cents !== 0));
   expect((statement.refundedChecks ?? 0) - statement.lines.check, 'the checks').toBe(statement.lines.checks);
+  if (neverPaid.billed > 0) expect(receipt, 'the title of the receipt').not.toContain(paper.refundReceipt.toUpperCase());
+  if (failed > 0 && isClosed) {
+    const tables = listDrawerTables(report, undefined, createReportText(CATALOGUES.en, site, {}, reports));
+    const changes = tables.find(({ title }) => title === CATALOGUES.en.reports.drawerFigures.changes);
+    expect(changes?.rows, 'the changes since the Z report').not.toEqual([]);
+    const typed = shiftsWords.formatResponse({ ok: true, op: 'shifts', shifts: [await reports.shiftReport(state.shifts.view(1)!)] }, site);
+    expect(typed, 'the client').toContain('since closing');
+  }
   if (kind === 'check') expect(referenced[0]!.fate).toBe(isHandedBack ? 'handedBack' : hasFailed ? 'failed' : 'tickedOff');
 }
 
