@@ -323,7 +323,7 @@ describe('the report', () => {
       'Cancelled or payment failed since: 2 sales, Cash -$11.00',
       'Cancelled or payment failed since: Card -$6.00',
       '3 sales reported since, Cash $40.00',
-      '4 sales reported since, Card $52.00',
+      'Sales reported since, Card $52.00',
       '5 sales reported since, Free $0.00',
     ]);
     expect(texts('.tile').slice(2)).toEqual([

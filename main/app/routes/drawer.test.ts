@@ -81,7 +81,8 @@ async function createKiosk(drives: readonly Drive[] = []) {
     openDrawer: () => {},
     mode: 'counter',
     exportFolder: tempPath('exports'),
-    getPrintDeps: () => ({ language: 'en', site: VENUE_SETTINGS }),
+    getPrintDeps: () => ({ language: 'en', site: VENUE_SETTINGS, clerks: [] }),
+    queue: { addReport: (_: unknown, slip: { label: string }) => slip.label },
     desktop: { printWindowToPdf: async () => new Uint8Array(1) },
     kiosk: {
       service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({ site: VENUE_SETTINGS, events: [], kiosks: [] }) },
@@ -101,6 +102,15 @@ describe('the cash drawer', () => {
     const { routes, log } = await createKiosk();
     await routes.openDrawer.handle(undefined as never);
     expect(log.mock.calls).toEqual([['clerk ann opened the cash drawer without a sale']]);
+  });
+
+  it('asks for no bag on the slip of a safe drop that was taken back', async () => {
+    const { routes, apply } = await createKiosk();
+    const print = () => routes.printDropSlip.handle({ shift: 1, drop: 'drop' });
+    apply({ op: 'shift', requestId: 'drop', action: { kind: 'drop', shift: 1, cents: 900 } });
+    expect(await print()).toBe('Safe drop');
+    apply({ op: 'shift', clerk: 'mia', action: { kind: 'take-back', shift: 1, cents: 900, drop: 'drop' } });
+    expect(await print()).toBe('Safe drop taken back');
   });
 
   it('opens when the payment of a sale at this kiosk is changed to cash', async () => {
