@@ -32,7 +32,7 @@ export default defineConfig({
   // Playwright does not retry, because scripts/test.mjs reruns failed tests itself and reports those that then pass as flaky.
   retries: 0,
   // The timeouts are generous, because up to ten windows share two cores. Only a test that hangs should time out.
-  timeout: 300_000,
+  timeout: 600_000,
   expect: { timeout: WAIT_TIMEOUT_MS },
   // These apply to a Chromium that is launched or connected to, but not to Electron; see `launchApp`.
   use: { actionTimeout: WAIT_TIMEOUT_MS, navigationTimeout: WAIT_TIMEOUT_MS },

@@ -63,7 +63,7 @@ test('a sale is picked up at another window, and two windows that hand one over 
     await press(other.getByRole('dialog'), /^Print/, 'Done');
     await expect.poll(listAllPdfs).toHaveLength(4);
     for (const pdf of await listAllPdfs()) expect(await readText(pdf)).not.toContain('COPY');
-    await expect(seller.locator('.pick-up')).toContainText(/3 tickets.*Picked up at/);
+    await expect(seller.locator('.pick-up')).toHaveText(/^Yun ParkPicked up at .*3 tickets$/);
   });
 
   await test.step('a card sale may not be paid until its seller has tapped Approved', async () => {

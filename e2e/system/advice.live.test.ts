@@ -137,7 +137,9 @@ it('events, sales and shifts', async () => {
 
   const kept = await buy('2 match --pick-up Park');
   await site.ask(1, { op: 'print', sale: kept.sale, tickets: [{ event: 'match', number: kept.tickets[0]! }], handOver: true });
-  expect(flatten(await type(`pick-up ${kept.sale} ${take(await type(`pick-up ${kept.sale}`), /--rest/)}`))).toContain(say('no_window', kept.sale));
+  expect(flatten(await type(`pick-up ${kept.sale} ${take(await type(`pick-up ${kept.sale}`), /--rest/)}`))).toContain(
+    say('no_window', kept.sale),
+  );
   for (const name of ['Ann Lee', 'Ann Kim']) await sell(`1 match --pick-up ${name}`);
   await ok(`admit ${take(await type('admit --name Ann --event match'), /--sale \S+/)} --event match`);
   for (const id of ['one', 'two']) await ok(`event create ${id} --capacity 5 --price adult=5 --starts ${inDays(0.01)}`);
