@@ -1,7 +1,7 @@
-import { writeFile } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { addGuestList, addPickUp, fetchMembers, putLeaderInSight, renewSeason } from '../scripts/start/demo.mjs';
+import { addSeason, fetchMembers, putLeaderInSight, renewGame } from '../scripts/start/demo.mjs';
 import { createSeason } from '../scripts/start/season.mjs';
 import { isHousekeeping } from '../shared/api/housekeeping';
 import { DEMO_LIST } from '../shared/constants';
@@ -9,10 +9,10 @@ import { LiveSite, THREE_KIOSKS } from './harness/liveSite';
 
 const YEAR_MS = 365 * 24 * 60 * 60 * 1_000;
 
-/** A site with the demo's season as it was at `createdAt`. Its data are in the default folders, where `npm start` looks for them. */
+/** A site with the demo's game as it was at `createdAt`. Its data are in the default folders, where `npm start` looks for them. */
 async function createDemo(createdAt: number): Promise<LiveSite> {
   const site = await LiveSite.create({ name: 'demo' });
-  await site.editSite((file) => ({ ...file, events: createSeason(createdAt) }));
+  await site.editSite((file) => ({ ...file, events: createSeason(createdAt).slice(0, 1) }));
   vi.stubEnv('QUORUM_HOME', site.folder);
   site.dataFolder = (kiosk) => path.join(site.folder, 'demo', `kiosk-${kiosk}`);
   return site;
@@ -23,11 +23,11 @@ async function listResults(site: LiveSite): Promise<readonly boolean[]> {
   return (await site.log(1)).flatMap(({ commands }) => commands).flatMap(({ op, result }) => (op === 'event' ? [result.ok] : []));
 }
 
-it('npm start does not take a site that is not founded yet for one whose season is over, and takes the lead from kiosk 1', async () => {
+it('npm start does not take a site that is not founded yet for one whose game is over, takes the lead from kiosk 1, and adds the season', async () => {
   const site = await createDemo(Date.now());
   await site.start(1);
   expect(await fetchMembers(site.siteFile)).toEqual(THREE_KIOSKS);
-  const renewal = renewSeason(site.siteFile);
+  const renewal = renewGame(site.siteFile);
   // Two unconfirmed responses in a row leave the script time to get one as well.
   for (const _ of [1, 2]) expect(await site.show(1)).toMatchObject({ confirmed: false, state: { events: [] } });
   await site.startAll([2, 3]);
@@ -38,15 +38,17 @@ it('npm start does not take a site that is not founded yet for one whose season 
   await putLeaderInSight(site.siteFile);
   await site.expectStatus(1, { leader: 3 });
 
-  // The demo gets its guest list once, as housekeeping, and has no fewer tickets for it.
-  for (const _ of [1, 2]) await addGuestList(site.siteFile);
+  // The demo gets its season once, as housekeeping, and has no fewer tickets for its guest list.
+  for (const _ of [1, 2]) await addSeason(site.siteFile);
+  const { events } = (await site.show(1)).state;
+  expect(events.map(({ name, keep }) => [name, keep || 0])).toEqual(createSeason(Date.now()).map(({ name, keep }) => [name, keep ?? 0]));
+  expect(await readdir(site.siteFolder)).toContain('pass-list.csv');
   const steps = (await site.checkLogs()).flatMap(({ commands }) => commands).filter(({ op }) => op === 'list');
   expect(steps.map(isHousekeeping)).toEqual([true, true, true]);
   const { id, remaining, capacity } = await site.firstEvent(1);
   expect(remaining).toBe(capacity);
   await site.askUntilOk(1, { op: 'admit', code: DEMO_LIST.code, gate: id });
 
-  for (const _ of [1, 2]) await addPickUp(site.siteFile);
   expect(await site.runTextCommand(1, 'will-call elm')).toMatch(/^Elm School: sale [\d-]+, 2 tickets for [^\n]+; waits\s*$/);
   const sales = (await site.log(1)).flatMap(({ commands }) => commands).filter(({ op }) => op === 'buy');
   expect(sales.map(isHousekeeping)).toEqual([true]);
@@ -79,15 +81,14 @@ it('list import shows the difference, asks before a large removal, and takes the
   expect(await site.runTextCommand(1, 'list admit Early birds --events cup')).toContain('it admits to derby, cup');
 });
 
-it('npm start renews a season that is over once, even if the first kiosk is gone', async () => {
+it('npm start renews a game that is over once, even if the first kiosk is gone', async () => {
   const site = await createDemo(Date.now() - YEAR_MS);
   await site.startAll(THREE_KIOSKS);
   await site.waitForConvergence(THREE_KIOSKS);
   await site.kill(1);
-  expect(await renewSeason(site.siteFile)).toBe(true);
+  expect(await renewGame(site.siteFile)).toBe(true);
   await site.start(1);
-  expect(await renewSeason(site.siteFile)).toBe(false);
-  expect(await listResults(site)).toEqual(createSeason(Date.now()).map(() => true));
-  const names = (await site.show(1)).state.events.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining(createSeason(Date.now()).map(({ name }) => name)));
+  expect(await renewGame(site.siteFile)).toBe(false);
+  expect(await listResults(site)).toEqual([true]);
+  expect((await site.show(1)).state.events.filter(({ open }) => open)).toMatchObject([{ name: 'UCSB v UCLA', remaining: 100 }]);
 });

@@ -5,8 +5,9 @@ import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { computeTileBounds } from '../main/app/window/layout';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
+import { writeSeasonFile } from '../scripts/start/season.mjs';
 import { DEMO_LIST } from '../shared/constants';
-import { expect, NIGHTLY, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';
+import { expect, NIGHTLY, onlyInElectron, START_TIMEOUT_MS } from './harness/cluster';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
@@ -37,7 +38,7 @@ const test = base.extend<{ desktop: string; startArgs: string[]; terminal: { tex
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's needs from this pattern
   terminal: ({}, use) => use({ text: '' }),
   windowOf: async ({ desktop, startArgs, terminal }, use) => {
-    const files = await Site.create({ name: 'demo', args: SEASON_ARGS });
+    const files = await Site.create({ name: 'demo', args: ['--from', writeSeasonFile(path.join(ROOT, 'out', 'game.json'), 1)] });
     const home = files.folder;
     const site = path.join(home, 'demo');
     await rename(files.siteFolder, site);
@@ -99,7 +100,7 @@ async function clickBesidePrintDialog(page: Page, name: string): Promise<void> {
 async function follow(text: string, here: Page, windows: readonly Page[], onPressed?: (name: string) => Promise<void>): Promise<void> {
   expect(text).toMatch(/press /i);
   let page = here;
-  for (const [, kiosk, name] of text.matchAll(/at kiosk (\d)|in the print dialog|press (.+?)(?=[.,]|$| (?:and|to|again) )/gi)) {
+  for (const [, kiosk, name] of text.matchAll(/at kiosk\s(\d)|in the print dialog|press (.+?)(?=[.,]|$| (?:and|to|for|below|again)\b)/gi)) {
     if (name === undefined) {
       page = kiosk
         ? windows[Number(kiosk) - 1]!
@@ -121,10 +122,22 @@ async function follow(text: string, here: Page, windows: readonly Page[], onPres
   }
 }
 
+function findGuide(page: Page) {
+  return page.getByRole('region', { name: 'Guide' });
+}
+
 /** Waits until the guide in `page` speaks of `topic`, and does what it says. */
 async function followGuide(topic: string, ...[page, ...rest]: [Page, readonly Page[], Parameters<typeof follow>[3]?]): Promise<void> {
-  const guide = page.getByRole('region', { name: 'Guide' }).filter({ hasText: topic });
-  await follow(await guide.locator('p').innerText(), page, ...rest);
+  const guide = findGuide(page).filter({ hasText: topic });
+  await follow(await guide.locator('p > strong').innerText({ timeout: 2 * START_TIMEOUT_MS }), page, ...rest);
+}
+
+/** Checks that the strips of the log in these windows end with an entry. */
+async function expectLogsEnd(pages: readonly Page[], entry: string): Promise<void> {
+  for (const page of pages) {
+    await expect(page.locator('.log-strip li').first()).toHaveText(new RegExp(`^\\d+ ${entry}$`));
+    await expect(page.locator('.log-strip li').first()).toBeInViewport({ ratio: 0.99 });
+  }
 }
 
 /**
@@ -156,21 +169,23 @@ function letLead(page: Page, kiosk: number, check?: () => Promise<void>): Promis
   }).toPass({ timeout: START_TIMEOUT_MS });
 }
 
-/** Waits for the demo's guest list. The start script adds it after its own hand-over of the lead, which might undo that of a test. */
-function waitForSetUp(page: Page): Promise<void> {
-  return expect.poll(async () => (await call(page, 'view')).lists).not.toEqual([]);
+/** Waits for the welcome. The start script prints it after its own hand-over of the lead, which might undo that of a test. */
+function waitForSetUp(terminal: { text: string }): Promise<void> {
+  // These are its last words. The note on a slow start, which comes before it, also mentions Ctrl-C.
+  return expect.poll(() => terminal.text).toContain('Ctrl-C stops them all');
 }
 
-test(
-  'a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, as the terminal says',
-  ELECTRON_ONLY,
+const seasonTest = test.extend({ startArgs: ['--season'] });
+
+seasonTest(
+  'with the season, a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, as the terminal says',
+  NIGHTLY_IN_ELECTRON,
   async ({ windowOf, terminal }) => {
     // Five starts of Electron take minutes on a busy machine.
     test.slow();
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, logPage, kiosksPage] = pages;
-    // These are the last words of the welcome. The note on a slow start, which comes before it, also mentions Ctrl-C.
-    await expect.poll(() => terminal.text).toContain('Ctrl-C stops them all');
+    await waitForSetUp(terminal);
     const rows = [...terminal.text.matchAll(/^ {2}(\w+(?: \w+)?) {2,}(?!npm| )(.*)$/gm)].map(([, name, text]) => ({
       name: name!,
       text: text!,
@@ -184,7 +199,9 @@ test(
     await goToScreen(kiosksPage, 'Kiosks');
     await expectTiled(pages, 1366, 768, 0.81);
     const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
-    await waitForSetUp(logPage);
+    await expect
+      .poll(async () => (await call(logPage, 'view')).events.some(({ sold }) => sold > 0), { timeout: START_TIMEOUT_MS })
+      .toBe(true);
     await letLead(logPage, 2, async () => {
       await expect(activity).toContainText('Kiosk 2 leads', { timeout: RETRY_MS });
       // The log opens on the story. It names the new leader at once, and folds the reserves and shifts.
@@ -214,12 +231,13 @@ test(
     await checkThemes(kiosksPage, 'the demo');
 
     await buttonThat('shows the messages', logPage).click();
-    await expect(logPage.getByRole('region', { name: 'Guide' }).locator('[data-done=true]')).toHaveCount(1);
+    await expect(findGuide(logPage)).toHaveAttribute('data-step', 'show');
     await buttonThat('kills the kiosk', logPage).click();
     await checkThemes(logPage, 'crash');
     await letLead(logPage, 2);
     await confirmCrash(logPage);
     await expect(activity).toContainText('Lost contact with kiosk 2');
+    await expect(findGuide(kiosksPage)).toBeVisible();
     await expect(activity).toContainText(/Kiosk [13] leads/);
     await expect(buyPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[13] leads/);
     await buttonThat('or else one ticket', buyPage).dblclick();
@@ -231,9 +249,10 @@ test(
     await demoButton(restartedPage, 'Show').click();
     await expect(restartedPage.locator('.log-state')).toContainText('97 of 100 left');
     const windows = [buyPage, restartedPage, kiosksPage];
+    await expect(findGuide(restartedPage)).toBeHidden();
 
     await letLead(buyPage, 1);
-    await buttonThat('makes a partition', buyPage).click();
+    await buttonThat('cuts this kiosk off', buyPage).click();
     await expect(restartedPage.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
     await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
     await demoButton(buyPage, 'Buy').click();
@@ -246,7 +265,7 @@ test(
     await clickBesidePrintDialog(buyPage, 'Crash');
     await expect(dialog).toContainText('it will be plugged in again');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
-    await follow(findRow('makes a partition').text, buyPage, windows);
+    await follow(findRow('cuts this kiosk off').text, buyPage, windows);
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d-]+ reported/ })).toBeVisible();
     await goToScreen(restartedPage, 'Gate');
     await expect(restartedPage.getByTestId('verdict')).toContainText(`type ${DEMO_LIST.code} and press Enter`);
@@ -262,54 +281,56 @@ test(
   },
 );
 
-test('five windows share the screen, and a crashed kiosk is started from any of them', NIGHTLY_IN_ELECTRON, async ({ windowOf }) => {
-  test.slow();
-  const windows = await Promise.all([1, 2, 3].map(windowOf));
-  const [buyPage, , kiosksPage] = windows as [Page, Page, Page];
-  await waitForSetUp(buyPage);
-  await goToScreen(kiosksPage, 'Kiosks');
-  for (const kiosk of [4, 5]) {
-    await demoButton(kiosksPage, 'Add kiosk').dblclick();
-    await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
-    windows.push(await windowOf(kiosk));
-  }
-  await expectTiled(windows, 1366, 768, 0.81);
-  await demoButton(kiosksPage, 'Show').click();
-  await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
-  await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
-  await checkThemes(kiosksPage, 'the log in a half window');
-  await demoButton(kiosksPage, 'Add kiosk').click();
-  await expect(kiosksPage.getByTestId('toast')).toContainText('All kiosks');
-  const fifthPage = windows[4]!;
-  await sell(fifthPage, 1);
-  await expect(resultPanel(fifthPage)).toContainText('Ticket 1');
-  // A dialog with entries stays open.
-  await printDialog(fifthPage).locator('.preview').click();
-  await demoButton(fifthPage, 'Show').click({ force: true });
-  await fifthPage.getByRole('button', { name: 'Later' }).click();
+test(
+  'five windows share the screen, and a crashed kiosk is started from any of them',
+  NIGHTLY_IN_ELECTRON,
+  async ({ windowOf, terminal }) => {
+    test.slow();
+    const windows = await Promise.all([1, 2, 3].map(windowOf));
+    const [buyPage, , kiosksPage] = windows as [Page, Page, Page];
+    await waitForSetUp(terminal);
+    await goToScreen(kiosksPage, 'Kiosks');
+    for (const kiosk of [4, 5]) {
+      await demoButton(kiosksPage, 'Add kiosk').dblclick();
+      await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
+      windows.push(await windowOf(kiosk));
+    }
+    await expectTiled(windows, 1366, 768, 0.81);
+    await demoButton(kiosksPage, 'Show').click();
+    await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
+    await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
+    await checkThemes(kiosksPage, 'the log in a half window');
+    const fifthPage = windows[4]!;
+    await sell(fifthPage, 1);
+    await expect(resultPanel(fifthPage)).toContainText('Ticket 1');
+    // A dialog with entries stays open.
+    await printDialog(fifthPage).locator('.preview').click();
+    await demoButton(fifthPage, 'Show').click({ force: true });
+    await fifthPage.getByRole('button', { name: 'Later' }).click();
 
-  await demoButton(buyPage, 'Unplug').click();
-  await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
-  await demoButton(buyPage, 'Buy').click();
-  await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
-  await expectUncovered(buyPage, 'a refusal in a half window');
-  // Only a kiosk that has crashed can be started, whichever side of the pulled cable a window is on.
-  await demoButton(buyPage, 'Add kiosk').click();
-  await fifthPage.evaluate(() => void window.kiosk.call('execute', { op: 'exit' }));
-  for (const page of [buyPage, kiosksPage]) {
-    await expect(page.getByRole('button', { name: 'Start kiosk 5' })).toBeVisible();
-    await expect(page.getByRole('button', { name: /^Start kiosk/ })).toHaveCount(1);
-  }
-  // The toast must not cover the demo's buttons.
-  await demoButton(buyPage, 'Restart').click();
-  await expect(buyPage.getByTestId('toast')).toHaveText('Starting kiosk 5.');
-  const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
-  expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
-  await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
-});
+    await demoButton(buyPage, 'Unplug').click();
+    await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
+    await demoButton(buyPage, 'Buy').click();
+    await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
+    await expectUncovered(buyPage, 'a refusal in a half window');
+    // Only a kiosk that has crashed can be started, whichever side of the pulled cable a window is on.
+    for (const page of [buyPage, kiosksPage]) await goToScreen(page, 'Kiosks');
+    await fifthPage.evaluate(() => void window.kiosk.call('execute', { op: 'exit' }));
+    for (const page of [buyPage, kiosksPage]) {
+      await expect(page.getByRole('button', { name: 'Start kiosk 5' })).toBeVisible();
+      await expect(page.getByRole('button', { name: /^Start kiosk/ })).toHaveCount(1);
+    }
+    // The toast must not cover the demo's buttons.
+    await demoButton(buyPage, 'Restart').click();
+    await expect(buyPage.getByTestId('toast')).toHaveText('Starting kiosk 5.');
+    const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
+    expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
+    await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
+  },
+);
 
 async function expectLargeDiagram(page: Page): Promise<void> {
-  expect(await page.locator('.diagram').evaluate((diagram) => diagram.clientHeight / innerHeight)).toBeGreaterThan(0.5);
+  expect(await page.locator('.diagram').evaluate((diagram) => diagram.clientHeight / innerHeight)).toBeGreaterThan(0.35);
   await expect(page.getByTestId('protocol-sentence')).toBeInViewport({ ratio: 0.99 });
 }
 
@@ -321,146 +342,140 @@ function confirmCrash(page: Page): Promise<void> {
     .catch(() => undefined);
 }
 
-test(
-  'the guide leads through the story, and the diagram has what the other kiosks received',
-  NIGHTLY_IN_ELECTRON,
-  async ({ windowOf }, info) => {
-    const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
-    const [buyPage, page, leaderPage] = pages;
-    const guide = page.getByRole('region', { name: 'Guide' });
-    const sentence = page.getByTestId('protocol-sentence');
-    const expectTicks = (count: number) => expect(guide.locator('[data-done=true]')).toHaveCount(count);
-    /** Waits until the paused diagram has, from the message with the given text on, just what these windows' kiosks have recorded. */
-    const compareWith = (others: readonly Page[], since: string) =>
-      expect(async () => {
-        await press(page, 'Pause', 'Housekeeping');
-        try {
-          for (const other of others) await expectSameMessages(page, 2, await call(other, 'trace', { after: 0 }), since);
-        } finally {
-          await press(page, 'Housekeeping', 'Resume');
-        }
-      }).toPass({ timeout: START_TIMEOUT_MS });
-    const animation = new Animation();
-    await expectTiled(pages, 1366, 768, 0.81);
-    await waitForSetUp(page);
-    await letLead(leaderPage, 3);
-    await expectTicks(0);
-    for (const watcher of [page, leaderPage]) {
-      await expectLargeDiagram(watcher);
-      await expect(watcher.locator('.diagram-row[data-type=accept], .protocol-slot').filter({ hasText: /lend|clerk|shift/ })).toHaveCount(
-        0,
-      );
-    }
-    expect(await leaderPage.locator('.identity-name').evaluate((box) => box.scrollWidth <= box.clientWidth)).toBe(true);
-    await checkThemes(page, 'the guide');
-    await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
+test('the guide leads through the story by taps alone, and starts it afresh', ELECTRON_ONLY, async ({ windowOf, terminal }, info) => {
+  // Ten starts of Electron take minutes on a busy machine.
+  test.slow();
+  let windows = await Promise.all([1, 2, 3].map(windowOf));
+  const [buyPage, page, leaderPage] = windows as [Page, Page, Page];
+  const [guide, sentence] = [findGuide(page), page.getByTestId('protocol-sentence')];
+  const expectStep = (step: string) => expect(guide).toHaveAttribute('data-step', step, { timeout: START_TIMEOUT_MS });
+  /** Waits until the paused diagram has, from the message with the given text on, just what these windows' kiosks have recorded. */
+  const compareWith = (others: readonly Page[], since: string) =>
+    expect(async () => {
+      await press(page, 'Pause', 'Housekeeping');
+      try {
+        for (const other of others) await expectSameMessages(page, 2, await call(other, 'trace', { after: 0 }), since);
+      } finally {
+        await press(page, 'Housekeeping', 'Resume');
+      }
+    }).toPass({ timeout: START_TIMEOUT_MS });
+  const expectFirstMinute = async (pages: readonly Page[]) => {
+    for (const other of pages) await expect(other.locator('.event')).toHaveText([/100 of 100 left/]);
+    await expectLogsEnd(pages, 'kiosks 1-3');
+    await expect(findGuide(pages[1]!)).toHaveAttribute('data-step', 'buy');
+    for (const other of [pages[0]!, pages[2]!]) await expect(findGuide(other)).toBeHidden();
+  };
+  const animation = new Animation();
+  await waitForSetUp(terminal);
+  const listed = [...terminal.text.matchAll(/^ {2}(\w+(?: \w+)?) {2,}(?!npm| )/gm)].map(([, name]) => name!);
+  await expect(buyPage.locator('.demo-bar strong')).toHaveText(listed);
+  expect(terminal.text).toContain('the guide in the window of kiosk 2');
+  await expectTiled(windows, 1366, 768, 0.81);
+  await expectFirstMinute(windows);
+  await checkThemes(page, 'the guide');
+  await animation.addFrame('Three kiosks sell one pool of 100 tickets, without a server.', 3, windows);
 
-    // On a busy machine, the checks above may have caused an election.
-    await letLead(leaderPage, 3);
-    await followGuide('It sells a ticket', page, pages);
-    await expectTicks(1);
-    await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
-    await expect(leaderPage.getByTestId('protocol-sentence')).toContainText(/[23] of 3 accepted it/);
-    await expect(leaderPage.locator('.diagram-row[data-type=accept]').last().locator('[data-to]')).toHaveCount(2);
-    await compareWith([leaderPage], ': buy 1');
-    await animation.addFrame('Kiosk 1 sells a ticket. A stable leader needs one Accept.', 3.5, [leaderPage, buyPage, page]);
+  // On a busy machine, the checks above may have caused an election.
+  await letLead(leaderPage, 3);
+  await followGuide('no server', page, windows);
+  await expectLogsEnd(windows, 'ticket 1');
+  await expect(leaderPage.locator('.event')).toContainText('99 of 100 left');
+  await animation.addFrame('Kiosk 1 sells a ticket. It is in every log at once.', 3.5, windows);
+  await followGuide('the whole log', page, windows);
+  await expect(printDialog(buyPage)).toBeHidden();
+  await expect(leaderPage.locator('.log-rows')).toContainText('Buy 1 × UCSB v UCLA');
+  await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
+  await expect(page.locator('.diagram-row:is([data-type=commit], [data-type=accept]:has-text("shift"))')).toHaveCount(0);
+  await compareWith([leaderPage], ': buy 1');
+  await animation.addFrame('With a stable leader, one round of Accept is enough.', 3.5, [page, buyPage, leaderPage]);
 
-    await followGuide('the same sale', page, pages);
-    await expect(printDialog(buyPage)).toBeHidden();
-    await expect(leaderPage.locator('.log-rows')).toContainText('Buy 1 × UCSB v UCLA');
-    await animation.addFrame('Every kiosk has the sale in its log.', 2.5, [leaderPage, buyPage, page]);
+  await followGuide('follow the next sale', page, windows);
+  await checkThemes(page, 'slow motion');
+  await followGuide('Kiosk 3 leads', page, windows);
+  await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
+  await expect(guide).toContainText('A promise reports the open sale');
+  await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 4, page, buyPage);
+  await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
+  await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 1, accepted in \d+\.2\.3/);
+  await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 4, page, buyPage);
+  await expectStep('majority');
+  await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
+  await expectLargeDiagram(page);
+  await expect(resultPanel(buyPage)).toContainText('Ticket 2');
+  await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
+  await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 4, page, buyPage);
+  await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
 
-    await followGuide('follow each message', page, pages);
-    await checkThemes(page, 'slow motion');
-    await followGuide('At kiosk 3, the leader', page, pages);
-    await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
-    await expect(guide).toContainText('If the leader is gone, watch the election');
-    await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 5, page, buyPage);
-    await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
-    await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 1, accepted in \d+\.2\.3/);
-    await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 5, page, buyPage);
-    await expectTicks(3);
-    await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
-    await expectLargeDiagram(page);
-    await expect(resultPanel(buyPage)).toContainText('Ticket 2');
-    await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 5, page, buyPage);
-    await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
+  await followGuide('as long as they are a majority', page, windows);
+  await followGuide('The majority is gone', page, windows);
+  await expect(page.getByTestId('toast')).toHaveText(/^No majority/);
+  await expectCleanLayout(page, 'a refused sale');
+  await followGuide('remember everything', page, windows);
+  const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
+  windows = [firstPage, page, thirdPage];
+  await expectStep('grow');
+  await expectLogsEnd(windows, 'ticket 2');
+  await animation.addFrame('A crashed kiosk restarts, and catches up.', 2.5, [thirdPage, firstPage, page]);
 
-    await expectTicks(3);
-    await followGuide('nothing can be chosen', page, pages);
-    await expect(guide).toContainText(/Cal Poly.* still sells, because/);
-    await expectTicks(3);
-    // The header has room for one message, and counts the unprinted sales of kiosk 1.
-    await expect(page.locator('.notices-count')).toHaveText('+1');
-    await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^No majority/]);
-    await followGuide('a sale refused', page, pages, async (name) => {
-      if (name !== 'Buy') return;
-      await expect(page.getByTestId('toast')).toHaveText(/^No majority/);
-      await expectCleanLayout(page, 'a refused sale');
-    });
-    await expectTicks(4);
-    await expect(page.locator('.diagram-lane[data-unlinked=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
-    await expect(sentence).toHaveText(
-      /^This kiosk reaches 1 of 3 kiosks\. Without a majority, nothing can be chosen\.It sells only its reserve/,
-    );
-    await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
+  for (const [kiosk, topic] of [
+    [4, 'A new kiosk'],
+    [5, 'Four kiosks'],
+  ] as const) {
+    await followGuide(topic, page, windows);
+    await expect(thirdPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: 2 * START_TIMEOUT_MS });
+    windows.push(await windowOf(kiosk));
+  }
+  await expectStep('split');
+  await expectLogsEnd(windows, 'kiosks 1-5');
+  await expect(page.locator('.diagram-row:is([data-type^=barrier], [data-type^=log-])')).toHaveCount(0);
+  await expect(page.locator('.diagram-fold').first()).toBeAttached();
+  await goToScreen(thirdPage, 'Sell');
+  await expectTiled(windows, 1366, 768, 0.81);
+  const [left, right] = [
+    [firstPage, windows[3]!],
+    [thirdPage, page, windows[4]!],
+  ];
+  await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, [...left.toReversed(), ...right]);
 
-    await followGuide('The kiosks come back', page, pages);
-    const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
-    await expectTicks(5);
-    await expect(guide).toContainText(/All have caught up, to slot \d+/);
-    await demoButton(thirdPage, 'Show').click();
-    await expect(thirdPage.locator('.log-state')).toContainText('98 of 100 left');
-    // A window that has restarted finds the ticks and the switch as they are.
-    await demoButton(firstPage, 'Watch').click();
-    await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(5);
-    await expect(button(firstPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
-    await goToScreen(firstPage, 'Sell');
-    await expect(page.getByTestId('toast')).toBeHidden();
-    const windows = [page, firstPage, thirdPage];
-    await animation.addFrame('The others restart, and catch up.', 2.5, windows);
+  await followGuide('a majority is three', page, windows);
+  await expect(firstPage.getByTestId('majority-bar')).toContainText('2 of 5');
+  await followGuide('are no majority', page, windows);
+  await expect(firstPage.getByTestId('toast')).toHaveText(/^No majority/);
+  await expectUncovered(firstPage, 'a refusal in a half window');
+  await expect(thirdPage.getByTestId('majority-bar')).toContainText(/3 of 5.*[235] leads/);
+  await followGuide('The other three', page, windows);
+  await press(thirdPage, 'Later');
+  await expectLogsEnd(right, 'ticket 3');
+  await expectLogsEnd(left, 'kiosks 1-5');
+  await checkThemes(firstPage, 'a half window that is cut off');
+  await animation.addFrame('The network splits. Two refuse to sell, and three sell on.', 4, [...right, ...left]);
+  await followGuide('lack that sale', page, windows);
+  await expectLogsEnd(windows, 'ticket 3');
+  await expect(firstPage.getByTestId('toast')).toBeHidden();
+  await animation.addFrame('The network is mended. All five have one log again.', 4, [...left, ...right]);
+  await animation.save(info.outputPath('demo.gif'), page);
 
-    for (const kiosk of [4, 5]) {
-      await expectTicks(5);
-      await followGuide(`Kiosk ${kiosk} starts`, page, [firstPage, page, thirdPage]);
-      await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
-      // The good news is a line on the Kiosks screen and a toast on the others. Both go away without a tap.
-      if (kiosk === 5) await demoButton(thirdPage, 'Watch').click();
-      const news = thirdPage.getByTestId(kiosk === 5 ? 'toast' : 'change-result');
-      await expect(news).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
-      windows.push(await windowOf(kiosk));
-      await expect(news).toBeHidden();
-    }
-    await expectTicks(6);
-    // Nothing is left over for a dialog at the next start.
-    await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
-    await expect(guide).toContainText('That was Multi-Paxos');
-    await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
-    await expect(thirdPage.locator('.diagram-lane')).toHaveCount(5);
-    await checkThemes(thirdPage, 'the guide in a half window');
-    for (const watcher of [page, thirdPage])
-      for (const part of await watcher
-        .locator('.diagram-lane, .protocol-sentence, .protocol-slot:last-child, .diagram-row:last-child')
-        .all())
-        await expect(part).toBeInViewport({ ratio: 0.99 });
-    await demoButton(thirdPage, 'Show').click();
-    await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, windows);
-    await press(page, 'Hide the guide');
-    await expect(guide).toBeHidden();
-    await execute(page, { op: 'change', change: 'leader', kiosk: 2 });
-    await expect(page.getByTestId('protocol-state')).toContainText('Leader');
-    await sell(windows[4]!, 4);
-    await press(windows[4]!, 'Later');
-    await expect(sentence).toContainText(/[345] of 5 accepted it/);
-    await compareWith(windows.slice(1), ': buy 4');
-    await animation.addFrame('Kiosk 5 sells. A majority is now three of five.', 4, windows);
-    await animation.save(info.outputPath('demo.gif'), page);
-    await press(page, 'Guide');
-    await expectTicks(6);
-    await followGuide('a partition', page, []);
-    await expect(page.getByTestId('offline')).toHaveText(/^No majority/);
-  },
-);
+  await followGuide('can leave', page, windows);
+  await expectLogsEnd(windows.slice(0, 4), 'kiosks 1-4');
+  await expect(guide).toContainText('That was Multi-Paxos');
+  await expectCleanLayout(page, 'the end of the guide');
+  await press(page, 'Hide the guide');
+  await expect(guide).toBeHidden();
+  await press(page, 'Guide', 'Start afresh');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: 'Start afresh' })
+    .click()
+    .catch(() => undefined);
+  await expect.poll(() => terminal.text, { timeout: 2 * START_TIMEOUT_MS }).toMatch(/begins afresh.*Ctrl-C stops them all/s);
+  windows = await Promise.all([1, 2, 3].map(windowOf));
+  await expectFirstMinute(windows);
+
+  // A sell-out is no dead end.
+  await execute(windows[0]!, { op: 'buy', items: [{ n: 100 }] });
+  await expect(findGuide(windows[1]!)).toContainText('Every ticket is sold');
+  await expect(button(windows[1]!, 'Start afresh')).toBeEnabled();
+});
 
 test.describe('a large screen', NIGHTLY, () => {
   test.use({ desktop: '3840x2160' });

@@ -1,7 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { SLOW_MOTION_FILE } from '../main/io/driver/slowMotion';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { buildAppCommand } from './harness/launch';
@@ -181,7 +180,7 @@ test(
   onlyInElectron('it zooms the window'),
   async ({ soloSite }) => {
     await soloSite.editSite((site) => ({ ...site, demo: true }));
-    await writeFile(path.join(soloSite.siteFolder, SLOW_MOTION_FILE), '');
+    await writeFile(path.join(soloSite.siteFolder, 'slow-motion'), '');
     const { page } = await soloSite.open(1, ['--installed']);
     await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
     await call(page, 'setSlowMotion', 'on');

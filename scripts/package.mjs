@@ -13,7 +13,7 @@ import { exitWithError } from './setup/report.mjs';
 
 /** As `OPERATOR_COMMANDS` in main/app/cli/program.ts. */
 const PROGRAMS = ['client', 'doctor', 'backup', 'restore', 'audit', 'verify', 'site'];
-const DEMO_FLAGS = ['--headless', '--reset', '--yes'];
+const DEMO_FLAGS = ['--headless', '--season', '--reset', '--yes'];
 
 const command = findOwnCommand();
 const args = process.argv.slice(2);
@@ -24,6 +24,7 @@ const hasFile = (/** @type {string} */ name) => existsSync(path.join(appHomeFold
 const isSetUp = ['installed.json', 'start-over'].some(hasFile);
 
 const DEMO_HELP = `  (none)                  open three kiosks of a demo site, side by side; Ctrl-C stops them and keeps their data
+  --season                also add a season, with a reserve, a presale, will-call and a pass list
   --headless              play the story as text, on a site of its own; this also happens where no window can open
   --reset                 delete the demo site and its sales first (asks; --yes skips the question)
   --join ADDRESS --code-file FILE [--name NAME] [--kiosk-mode] [--start-at-login] [--print-at-once]

@@ -10,25 +10,26 @@ import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
 import {
   ALL_KIOSKS,
-  addGuestList,
-  addPickUp,
+  addSeason,
   DEMO_KIOSKS,
   demoFolder,
-  endSlowMotion,
   fetchMembers,
   findBusyPorts,
   isDemoOfOtherVersion,
   lockDemo,
   makeDemoSite,
   putLeaderInSight,
-  renewSeason,
-  resetGuide,
+  renewGame,
+  resetSwitches,
   setDemoAside,
+  stopOtherKiosks,
 } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, REPORTER_ARGS, watchStart } from './start/electron.mjs';
+import { placeGuide, resetGuide } from './start/guide.mjs';
 
 const HELP = `npm start                     open three kiosks of a demo site, side by side; Ctrl-C stops them and keeps their data
+npm start -- --season         also add a season, with a reserve, a presale, will-call and a pass list
 npm start -- --headless       play the story as text, on a site of its own; so does npm start where no window can open
 npm start -- --reset          delete the demo site and its sales first (asks; --yes skips the question)
 npm start -- --help           show this text
@@ -53,7 +54,7 @@ npm run dist                  make installers
 
 /** A kiosk ends within 10 s of being told to stop, even if its disk hangs. */
 const STOP_TIMEOUT_MS = 10_000;
-/** How long the welcome waits for the season, which still comes if it takes longer. */
+/** How long the welcome waits for a majority, which still comes if it takes longer. */
 const WELCOME_DELAY_MAX_MS = 20_000;
 
 /**
@@ -155,8 +156,9 @@ function describeQuorum(members) {
  * @param {Kiosk[]} open those of the first three that still run
  * @param {readonly number[]} members
  * @param {boolean} hasMajority
+ * @param {number | undefined} guideWindow
  */
-function printWelcome(open, members, hasMajority) {
+function printWelcome(open, members, hasMajority, guideWindow) {
   const afterCrash =
     majoritySize(members) < DEMO_KIOSKS.length ? 'the other two continue to sell' : `${majoritySize(members)} must be running to sell`;
   const pids = open.map(({ id, child }) => `kiosk ${id}: process ${child.pid}`).join(', ');
@@ -165,13 +167,13 @@ function printWelcome(open, members, hasMajority) {
 ${count} open (${pids}).
 ${hasMajority ? '' : 'No majority has answered yet, so they may not be selling. Their windows say why.\n'}${describeQuorum(members)}
 
-Follow the guide in the window of kiosk 2, or try the buttons at the bottom of each window:
+Follow the guide in the window of kiosk ${guideWindow}, or try the buttons at the bottom of each window:
 
   Buy            sells the cart, or else one ticket; then press Print to get a PDF
-  Watch          shows the messages of Paxos, live or in slow motion, and the guide
+  Watch          shows the messages of Paxos, live or in slow motion
   Show           shows the state and the committed log, which has the sales of all kiosks
-  Add kiosk      starts the next kiosk and makes it a member
-  Unplug         makes a partition: the kiosk is cut off, and sells only from its reserve until you press Plug in
+  Add kiosk      starts the next kiosk and makes it a member; with five, it becomes Split, which cuts two off from three
+  Unplug         cuts this kiosk off from the others, until you press Plug in
   Crash          kills the kiosk like a power cut, as closing its window does; ${afterCrash}
   Restart        brings the crashed kiosks back, from any window that is left
   Command line   ${formatCommand('client', '1 buy 2')}    or show, status, help
@@ -203,73 +205,111 @@ async function withStoppedDemo(work) {
   releaseLock();
 }
 
+async function deleteDemo() {
+  await withStoppedDemo(() => rmSync(demoFolder(), { recursive: true, force: true, maxRetries: 10 }));
+  log('The demo begins afresh: its site is deleted.');
+}
+
 async function main() {
   const flag = /** @type {const} */ ({ type: 'boolean' });
-  const { values: options } = parseOptions('npm start', HELP, { options: { dev: flag, headless: flag, reset: flag, yes: flag } });
+  const { values: options } = parseOptions('npm start', HELP, {
+    options: { dev: flag, headless: flag, season: flag, reset: flag, yes: flag },
+  });
   if (options.reset) {
     if (!options.yes && !(await confirmReset())) return log('Nothing was changed.');
-    await withStoppedDemo(() => rmSync(demoFolder(), { recursive: true, force: true }));
-    log('The demo begins afresh: its site is deleted.');
+    await deleteDemo();
   }
   await setup();
-  const reason = options.headless
-    ? 'you gave --headless'
-    : ((await whyNoWindow({ mayAsk: true })) ?? (await openWindows(options.dev === true)));
+  let reason = options.headless ? 'you gave --headless' : await whyNoWindow({ mayAsk: true });
+  // Import Vite only now, because a fresh clone did not have it before the set-up.
+  const devArgs = reason === null && options.dev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
+  while (reason === null) reason = await openWindows(devArgs, options.season === true);
   log(`The story plays as text, without windows, because ${reason}`);
   return runHere('story', []);
 }
 
-/** Sends the open kiosks their first commands. Resolves with what the welcome says of them. @param {string} site */
-async function prepareSite(site) {
-  const renewal = renewSeason(site).then((isRenewed) => {
-    if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
+/**
+ * Sends the open kiosks their first commands. Resolves with what the welcome says of them.
+ * @param {string} site
+ * @param {() => void} onPrepared
+ */
+async function prepareSite(site, onPrepared) {
+  const renewal = renewGame(site).then((isRenewed) => {
+    if (isRenewed) log('The last game is over. Its sales are kept, and a new game is on sale.');
     return putLeaderInSight(site);
   });
-  // The welcome does not wait for this.
-  void renewal.then(() => addGuestList(site)).then(() => addPickUp(site));
+  void renewal.then(onPrepared);
   const hasMajority = await Promise.race([renewal.then(() => true), sleep(WELCOME_DELAY_MAX_MS, false)]);
   return { hasMajority, members: await fetchMembers(site) };
 }
 
 /**
  * Opens the demo, and ends this process with it.
- * @param {boolean} isDev
- * @returns {Promise<string>} only if one of the first three kiosks fails before the welcome: what has happened. None of them runs then.
+ * @param {readonly string[]} devArgs
+ * @param {boolean} wantsSeason
+ * @returns {Promise<string | null>} only when no kiosk runs any more. It is null after *Start afresh* has deleted the site. Otherwise one of
+ * the first three kiosks has failed before the welcome, and it says what has happened.
  */
-async function openWindows(isDev) {
+async function openWindows(devArgs, wantsSeason) {
   if (isDemoOfOtherVersion())
     await withStoppedDemo(() => log(`Another version made the demo site, and this one can't read it. It was moved to ${setDemoAside()}.`));
   const releaseLock = lockDemo();
   process.on('exit', releaseLock);
   const site = await makeDemoSite();
   await assertPortsFree(site);
-  endSlowMotion();
+  resetSwitches();
   resetGuide();
-  // Import Vite only now, because a fresh clone did not have it before the set-up.
-  const devArgs = isDev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
   /** @type {Kiosk[]} */
   const kiosks = [];
-  /** @type {Promise<never> | null} */
+  /** @type {Promise<null> | null} */
   let shutdown = null;
   let isStarting = true;
-  /** @param {number} id */
+  /** The additions of the season, one after the other. */
+  let season = Promise.resolve();
+  const onSeason = () => {
+    season = season.then(() => addSeason(site));
+  };
+  const moveGuide = () => placeGuide(filterRunning(kiosks).map(({ id }) => id));
+  /** A window asks for something with a line such as "start 4" (main/app/routes/areas/demo.ts). @param {string} line */
+  const onLine = (line) => {
+    if (line === 'season') onSeason();
+    else if (line === 'afresh') shutdown ??= startAfresh();
+    else for (const id of ALL_KIOSKS) if (line === `start ${id}` && open(id)) moveGuide();
+  };
+  /** @param {number} id @returns whether the kiosk had to be started */
   const open = (id) => {
-    if (shutdown !== null || filterRunning(kiosks).some((other) => other.id === id)) return;
-    // A window asks for another kiosk with the line "start 4".
-    const kiosk = launch(id, site, devArgs, (line) => ALL_KIOSKS.filter((other) => line === `start ${other}`).map(open));
+    if (shutdown !== null || filterRunning(kiosks).some((other) => other.id === id)) return false;
+    const kiosk = launch(id, site, devArgs, onLine);
     kiosks.push(kiosk);
     void Promise.race([kiosk.opened.then(() => null), kiosk.failed]).then(async (failure) => {
       if (failure !== null) await killKiosk(kiosk);
       const exit = await kiosk.exited;
-      if (shutdown === null && !isStarting)
-        log(failure === null ? describeExit(id, exit) : `\nKiosk ${id} could not be opened: it ${failure}`);
+      if (shutdown !== null) return;
+      moveGuide();
+      if (!isStarting) log(failure === null ? describeExit(id, exit) : `\nKiosk ${id} could not be opened: it ${failure}`);
     });
+    return true;
   };
   for (const id of DEMO_KIOSKS) open(id);
+  moveGuide();
+  const release = () => {
+    for (const signal of STOP_SIGNALS) process.off(signal, stopAll);
+    process.off('exit', releaseLock);
+    releaseLock();
+  };
+  const startAfresh = async () => {
+    // Its commands would otherwise reach the next site.
+    await Promise.race([season, sleep(STOP_TIMEOUT_MS)]);
+    await Promise.all(kiosks.map(killKiosk));
+    await stopOtherKiosks(site);
+    release();
+    await deleteDemo();
+    return null;
+  };
   const stopAll = () => {
     shutdown ??= (async () => {
       log('\nStopping the kiosks ...');
-      endSlowMotion();
+      resetSwitches();
       await stopKiosks(kiosks);
       log(`Stopped. Their data is kept; ${formatCommand('start')} opens them again.`);
       const busyPorts = await findBusyPorts(site, ALL_KIOSKS);
@@ -291,14 +331,12 @@ async function openWindows(isDev) {
   const faults = failures.map((ending) =>
     ending.then((end) => (end.failure === null ? /** @type {Promise<never>} */ (new Promise(() => {})) : end)),
   );
-  const outcome = early ?? (await Promise.race([prepareSite(site), ...faults]));
+  const outcome = early ?? (await Promise.race([prepareSite(site, () => wantsSeason && onSeason()), ...faults]));
   if (shutdown !== null) return shutdown;
   if ('failure' in outcome) {
     await Promise.all(kiosks.map(killKiosk));
     if (shutdown !== null) return shutdown;
-    for (const signal of STOP_SIGNALS) process.off(signal, stopAll);
-    process.off('exit', releaseLock);
-    releaseLock();
+    release();
     log(`\nThe demo could not be opened on Electron ${runtimeVersion()}, and its kiosks were ended.`);
     return `kiosk ${outcome.id} ${outcome.failure}`;
   }
@@ -307,7 +345,7 @@ async function openWindows(isDev) {
   // A kiosk whose port is in use runs in another terminal.
   for (const id of listAddedKiosks(members)) if ((await findBusyPorts(site, [id])).length === 0) open(id);
   const stillOpen = filterRunning(kiosks.slice(0, DEMO_KIOSKS.length));
-  if (shutdown === null && stillOpen.length > 0) printWelcome(stillOpen, members, hasMajority);
+  if (shutdown === null && stillOpen.length > 0) printWelcome(stillOpen, members, hasMajority, moveGuide());
   // Wait until all kiosks have exited, including any that are added to the list during this loop.
   for (const { exited } of kiosks) await exited;
   if (shutdown !== null) return shutdown;

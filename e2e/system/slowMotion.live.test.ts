@@ -5,7 +5,7 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it } from 'vitest';
 import { findEndpoint } from '../../main/io/client/address';
-import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FACTOR, SLOW_MOTION_FILE } from '../../main/io/driver/slowMotion';
+import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FACTOR } from '../../main/io/driver/slowMotion';
 import { DEPTH } from '../../shared/testing/depth';
 import { nightlyIt } from '../../shared/testing/slow';
 import { LiveSite, THREE_KIOSKS } from '../harness/liveSite';
@@ -18,7 +18,7 @@ async function openDemo() {
   const site = await LiveSite.create();
   await site.editSite((file) => ({ ...file, demo: true }));
   await site.startSelling();
-  const file = path.join(site.siteFolder, SLOW_MOTION_FILE);
+  const file = path.join(site.siteFolder, 'slow-motion');
   const setSlowMotion = (isOn: boolean) => (isOn ? writeFile(file, '') : rm(file));
   /** Sells a ticket at the first attempt, and returns how long that took. */
   const timeSale = async (kiosk: number) => {
@@ -97,7 +97,7 @@ nightlyIt('lets the next leader finish a sale whose Accept was on the wire when 
 it.each([true, false])('tells a client that its time limit is stretched only in the demo: %s', async (isDemo) => {
   const site = await LiveSite.create({ kiosks: 1 });
   if (isDemo) await site.editSite((file) => ({ ...file, demo: true }));
-  await writeFile(path.join(site.siteFolder, SLOW_MOTION_FILE), '');
+  await writeFile(path.join(site.siteFolder, 'slow-motion'), '');
   await site.start(1);
   const socket = net.connect(await findEndpoint(site.dataFolder(1)));
   socket.write(`${JSON.stringify({ seq: 1, request: { op: 'status' } })}\n`);

@@ -15,7 +15,9 @@ import { SellScreen } from '../sell/SellScreen';
 import { findLastSaleId } from '../sell/saleState';
 import { ExitButton } from '../sign-in/ExitButton';
 import { useEffect } from '../ui/effects';
-import { DemoBar } from './DemoBar';
+import { DemoBar } from './demo/DemoBar';
+import { Guide } from './demo/Guide';
+import { LogStrip } from './demo/LogStrip';
 import { Header } from './Header';
 import { ClerkNotices, Messages } from './Messages';
 import { useNavigation, usePage, usePlace } from './navigation';
@@ -35,6 +37,7 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
   const [kiosk, session, isSelling] = useView((view) => [view.kiosk.id, view.session, view.connection === 'selling'] as const);
   const [screens, screen] = [listAllowedScreens(session), page && getScreenOf(page)];
   const change = useMembershipChange(screen === 'kiosks');
+  const isDemo = session.demo && screen !== undefined && screens.includes('kiosks');
   const consoleState = useConsole(screen === 'console');
   // Preload the other screens in idle time, once the kiosk is able to sell.
   useEffect(() => {
@@ -50,6 +53,7 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
       <div className="stage fill flex-column">
         <Header onSetUp={onSetUp}>
           <ClerkNotices reports={reports} />
+          {isDemo && <LogStrip />}
         </Header>
         <main className="screen flex-column">
           {page === undefined && <p className="empty">{messages.state.noScreens}</p>}
@@ -57,7 +61,8 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
           <Suspense>{page && page !== 'sell' && <OtherScreen page={page} change={change} consoleState={consoleState} />}</Suspense>
           <Toast key={screen} />
         </main>
-        {session.demo && screen !== undefined && screens.includes('kiosks') && <DemoBar screen={screen} change={change} />}
+        {isDemo && <Guide change={change} />}
+        {isDemo && <DemoBar screen={screen} change={change} />}
       </div>
       {change.pinDialog}
       <Suspense>{flow !== null && <FlowHost flow={flow} change={change} onFlowChange={onFlowChange} onNavigate={onNavigate} />}</Suspense>

@@ -19,6 +19,7 @@ import '../ui/page.css';
 import '../ui/list.css';
 import '../ui/figures.css';
 import './frame.css';
+import './demo/demo.css';
 import '../sign-in/sign-in.css';
 import '../sell/sell.css';
 import '../sell/cart.css';

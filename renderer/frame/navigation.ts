@@ -5,8 +5,7 @@ import { createStore } from 'zustand/vanilla';
 import { activeClerk, hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { TraceTopic } from '../../shared/commands/site/trace';
 import { localized } from '../../shared/i18n/messages';
-import { getCached, onResult, useView, windowMode } from '../api/queries';
-import { getFirstDemoScreen } from '../features/cluster/demoScreens';
+import { getCached, onResult, useView } from '../api/queries';
 import { toast } from '../features/feedback/Toast';
 import type { Flow } from '../kiosks/flows/flow';
 import type { Screens } from '../sell/checkout/store';
@@ -59,7 +58,7 @@ export function startNavigation(): () => void {
 }
 
 export function getRequestedPage({ page }: Place): Page {
-  return page ?? (windowMode() === 'demo' ? getFirstDemoScreen(getCached('view')!.kiosk.id) : 'sell');
+  return page ?? 'sell';
 }
 
 export const CHECKOUT_SCREENS: Screens = {

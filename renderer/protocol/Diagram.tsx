@@ -25,6 +25,8 @@ const TONES: Readonly<Partial<Record<TraceEventName, string>>> = {
   disconnected: 'trouble',
 };
 
+const COMMIT_INDEX = /, commit index \d+/;
+
 interface DiagramProps {
   readonly rows: readonly Row[];
   readonly lanes: readonly KioskId[];
@@ -34,6 +36,8 @@ interface DiagramProps {
   /** This kiosk's role and ballot. */
   readonly state: string;
   readonly isPaused: boolean;
+  /** Whether to leave out of the labels what the paper's messages don't have. */
+  readonly isBrief: boolean;
   /** The slot or election whose rows are highlighted, if any. */
   readonly topic: TraceTopic | null;
   readonly timeZone: string;
@@ -44,7 +48,8 @@ interface DiagramProps {
 }
 
 /** A sequence diagram: a line for each kiosk, and time running down. */
-export function Diagram({ rows, lanes, self, leader, unlinkedKiosks, state, isPaused, topic, timeZone, ...scrollProps }: DiagramProps) {
+export function Diagram(props: DiagramProps) {
+  const { rows, lanes, self, leader, unlinkedKiosks, state, isPaused, isBrief, topic, timeZone, ...scrollProps } = props;
   const texts = messages.protocol;
   const laneList = lanes.join();
   return (
@@ -77,6 +82,7 @@ export function Diagram({ rows, lanes, self, leader, unlinkedKiosks, state, isPa
                 receivers={row.receivers.join()}
                 lanes={laneList}
                 self={self}
+                isBrief={isBrief}
                 isMarked={topic !== null && isAbout(row.event, topic)}
                 timeZone={timeZone}
               />
@@ -99,11 +105,12 @@ interface DiagramRowProps extends Omit<Row, 'receivers'> {
   readonly lanes: string;
   readonly self: KioskId;
   readonly isMarked: boolean;
+  readonly isBrief: boolean;
   readonly timeZone: string;
 }
 
 const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
-  const { event, lastSeq, skippedCount, showsTime, self, isMarked, timeZone } = props;
+  const { event, lastSeq, skippedCount, showsTime, fold, self, isMarked, isBrief, timeZone } = props;
   const texts = messages.protocol;
   const lanes = props.lanes.split(',').map(Number);
   const receivers = props.receivers.split(',').map(Number);
@@ -111,12 +118,22 @@ const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
   const breaks = [showsTime && formatTimestamp(event.at, timeZone), skippedCount > 0 && texts.skipped(skippedCount)].filter(Boolean);
   const ends = event.kind === 'message' ? [event.from, ...receivers].map(position) : [position('peer' in event ? event.peer : self)];
   const type = nameTraceEvent(event);
+  const breakLine = breaks.length > 0 && <p className="diagram-break flex-row numeric">{breaks.join(' · ')}</p>;
+  if (fold !== undefined)
+    return (
+      <li className="diagram-row diagram-fold" data-seq={lastSeq} data-fold={fold}>
+        {breakLine}
+        <Label centre={0.5} isNote={false}>
+          {texts.folds[fold]}
+        </Label>
+      </li>
+    );
   return (
     <li className="diagram-row" data-seq={lastSeq} data-type={type} data-tone={TONES[type]} data-marked={isMarked || undefined}>
-      {breaks.length > 0 && <p className="diagram-break flex-row numeric">{breaks.join(' · ')}</p>}
+      {breakLine}
       <Label centre={(Math.min(...ends) + Math.max(...ends)) / 2} isNote={event.kind !== 'message'}>
         {event.kind === 'message' && <span className="visually-hidden">{texts.arrow(event.from, receivers.join(', '))} </span>}
-        <strong>{type}</strong> <span className="diagram-text">{event.text}</span>
+        <strong>{type}</strong> <span className="diagram-text">{isBrief ? event.text.replace(COMMIT_INDEX, '') : event.text}</span>
       </Label>
       {event.kind === 'message' && (
         <svg className="diagram-arrows" aria-hidden="true">

@@ -16,7 +16,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { Page } from '../ui/layout';
 import { Diagram } from './Diagram';
-import { Guide } from './Guide';
+import { findFoldings } from './folds';
 import { findHousekeeping, findLeader, findOutcome, isAbout, listEventsWith, listLanes, listUnlinkedKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { type LiveTrace, useTrace } from './useTrace';
@@ -76,7 +76,10 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
     () => new Set([...(showsHousekeeping ? [] : housekeeping), ...listEventsWith(events, omittedIds.split(',').map(Number))]),
     [events, housekeeping, showsHousekeeping, omittedIds],
   );
-  const allRows = useMemo(() => toRows(events, hidden), [events, hidden]);
+  const allRows = useMemo(
+    () => toRows(events, hidden, showsHousekeeping ? undefined : findFoldings(events)),
+    [events, hidden, showsHousekeeping],
+  );
   const slots = trace.slots.filter(({ isHousekeeping }) => showsHousekeeping || !isHousekeeping).slice(-SHOWN_SLOTS);
   const rows = paused === null || paused.isScrolling ? allRows.slice(-LIVE_ROWS) : allRows;
   const lanes = listLanes([self, ...view.kiosks.filter(isMember).map(({ id }) => id)], rows);
@@ -151,7 +154,6 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         </>
       }
     >
-      {guide?.isHidden === false && topic === null && <Guide done={guide.done} view={view} />}
       <Diagram
         ref={scroller}
         rows={rows}
@@ -161,6 +163,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         unlinkedKiosks={listUnlinkedKiosks(seenEvents)}
         state={texts.state(texts.roles[trace.role], trace.ballot)}
         isPaused={paused !== null}
+        isBrief={!showsHousekeeping}
         topic={topic}
         timeZone={view.site.timeZone}
         onScroll={onScroll}

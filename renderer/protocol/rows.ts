@@ -1,6 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { TraceEvent, TraceTopic } from '../../shared/commands/site/trace';
 import { nameTraceEvent } from '../../shared/commands/site/traceEvents';
+import type { Folding, FoldKind } from './folds';
 
 /** After a pause of this length, the diagram shows the time. */
 const PAUSE_MS = 5_000;
@@ -15,6 +16,8 @@ export interface Row {
   /** How many events are left out before this row. */
   readonly skippedCount: number;
   readonly showsTime: boolean;
+  /** Set if the row stands for all events of this kind until the next pause. `event` is the first of them. */
+  readonly fold?: FoldKind;
 }
 
 /**
@@ -51,21 +54,32 @@ export function listEventsWith(events: readonly TraceEvent[], kiosks: readonly K
 }
 
 /** @param hidden events that get no row, and don't count as skipped either */
-export function toRows(events: readonly TraceEvent[], hidden: ReadonlySet<TraceEvent> = new Set()): Row[] {
+export function toRows(
+  events: readonly TraceEvent[],
+  hidden: ReadonlySet<TraceEvent> = new Set(),
+  foldings: ReadonlyMap<TraceEvent, Folding> = new Map(),
+): Row[] {
   const rows: Row[] = [];
+  /** The kinds that have got their line since the last pause. */
+  const folds = new Set<FoldKind>();
   let previous: TraceEvent | undefined;
   let hiddenCount = 0;
   for (const event of events) {
-    if (hidden.has(event)) {
+    const fold = foldings.get(event);
+    const showsTime = previous === undefined || event.at - previous.at > PAUSE_MS;
+    if (showsTime) folds.clear();
+    if (hidden.has(event) || fold === 'silent' || (fold !== undefined && folds.has(fold))) {
       hiddenCount += 1;
       continue;
     }
     const skippedCount = event.seq - (previous?.seq ?? 0) - 1 - hiddenCount;
-    const showsTime = previous === undefined || event.at - previous.at > PAUSE_MS;
     [previous, hiddenCount] = [event, 0];
     const row = rows.at(-1);
     const receivers = event.kind === 'message' ? [event.to] : [];
-    if (row !== undefined && skippedCount === 0 && !showsTime && isCopy(event, row))
+    if (fold !== undefined) {
+      folds.add(fold);
+      rows.push({ event, receivers: [], lastSeq: event.seq, skippedCount, showsTime, fold });
+    } else if (row !== undefined && row.fold === undefined && skippedCount === 0 && !showsTime && isCopy(event, row))
       rows[rows.length - 1] = { ...row, receivers: [...row.receivers, ...receivers], lastSeq: event.seq };
     else rows.push({ event, receivers, lastSeq: event.seq, skippedCount, showsTime });
   }

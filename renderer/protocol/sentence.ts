@@ -1,6 +1,7 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { ChosenEvent, MessageEvent, MessageType, TraceEvent } from '../../shared/commands/site/trace';
 import { messages } from '../messages';
+import { isLateHeartbeat } from './folds';
 import { isAbout } from './rows';
 
 /** Events that are no further apart than this belong to one story, even in slow motion. */
@@ -51,13 +52,6 @@ function findCatchUp(events: readonly TraceEvent[], self: KioskId): TraceEvent |
     (event) => isLoss(event) || (event.kind === 'message' && event.type === 'log-page' && event.from === self && event.slots !== undefined),
   );
   return last === undefined || isLoss(last) ? undefined : last;
-}
-
-/** Reports whether an event is a missed heartbeat that was answered after all, or that answer. A busy machine has many of them. */
-function isLateHeartbeat(event: TraceEvent, events: readonly TraceEvent[]): boolean {
-  if (event.kind !== 'message') return false;
-  if (!event.isMissed) return event.type === 'pong';
-  return events.some((other) => other.seq > event.seq && other.kind === 'message' && other.type === 'pong' && other.from === event.to);
 }
 
 /** Reports whether an event is a rival's Prepare that came when this kiosk had already won, or the refusal of it. */

@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -24,8 +24,9 @@ const PASS_LIST_FILE = path.join(ROOT, 'scripts', 'start', 'pass-list.csv');
 /** As `DEMO_LIST` in shared/constants.ts. */
 const LIST_NAME = 'Online presale';
 const PICK_UP_NAME = 'Elm School';
-/** How long an event without an end lasts at most: a whole day on which the clocks go back. */
-const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
+const HOUR_MS = 60 * 60 * 1_000;
+/** How long an event without an end lasts, as in shared/domain/events/eventTimes.ts. */
+const DURATION_HOURS = { timed: 3, allDay: 25 };
 /** As in shared/constants.ts. */
 const DATA_FORMAT = 18;
 
@@ -34,7 +35,7 @@ export function demoFolder() {
 }
 
 /**
- * Creates the demo site unless it exists. The site has three members and a season of soccer matches.
+ * Creates the demo site unless it exists. The site has three members and one game.
  * @returns the path of its site file
  */
 export function makeDemoSite() {
@@ -49,19 +50,16 @@ function makeDemoSiteIn(folder) {
   if (!existed) {
     mkdirSync(folder, { recursive: true });
     const sizeArgs = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
-    const seasonFile = writeSeasonFile(`${folder}-season.json`);
+    const seasonFile = writeSeasonFile(`${folder}-season.json`, 1);
     const options = ['--site', 'demo', ...sizeArgs, '--from', seasonFile];
     const { status, stderr, error } = spawnSync(process.execPath, [builtProgramPath('cli'), 'site', 'create', folder, ...options]);
     rmSync(seasonFile);
     if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
-  // The demo's windows offer the pass lists in this folder. A visitor may have edited this one.
-  const passList = path.join(folder, path.basename(PASS_LIST_FILE));
-  if (!existsSync(passList)) copyFileSync(PASS_LIST_FILE, passList);
   // With this flag, the windows start with a signed-in clerk and an open shift.
   const settings = readJson(site);
   if (settings.demo !== true) {
-    // Kiosks 3 and 2 open on the Protocol screen, where a leader sees most. Kiosk 3 leads first, and kiosk 2 when the guide has crashed it.
+    // Kiosk 3 leads first. When the guide has crashed it, kiosk 2 takes over, in whose window the visitor watches.
     for (const kiosk of settings.kiosks) if (DEMO_KIOSKS.includes(kiosk.id)) kiosk.priority = kiosk.id - 1;
     writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
   }
@@ -69,14 +67,9 @@ function makeDemoSiteIn(folder) {
   return site;
 }
 
-/** Switches slow motion off. The switch is a file, as in main/io/driver/slowMotion.ts. */
-export function endSlowMotion() {
-  rmSync(path.join(demoFolder(), 'slow-motion'), { force: true });
-}
-
-/** Takes back the ticks of the guide. They are files, as in main/app/routes/guide.ts. */
-export function resetGuide() {
-  for (const name of readdirSync(demoFolder())) if (name.startsWith('guide-run-')) rmSync(path.join(demoFolder(), name), { force: true });
+/** Ends slow motion and a split. The switches are files, as in main/io/driver/demoSwitch.ts. */
+export function resetSwitches() {
+  for (const name of ['slow-motion', 'split']) rmSync(path.join(demoFolder(), name), { force: true });
 }
 
 /** Reports whether another version has written a data folder of the demo site, so that this version would refuse it. */
@@ -105,7 +98,7 @@ export function describeOldDemo(now) {
   const advice = `To begin afresh, stop its kiosks, and run ${formatCommand('start', '--reset')} or delete ${demoFolder()}`;
   if (isDemoOfOtherVersion()) return `Another version made the demo site.\n${advice}`;
   if (Date.parse(starts) < now)
-    return `The demo's season began on ${starts.slice(0, 10)}. Once a game is over, buy sells the next one, and at last none.\n${advice}`;
+    return `The demo's first game began on ${starts.slice(0, 10)}, and a game that is over sells no more.\n${advice}`;
   return null;
 }
 
@@ -172,23 +165,48 @@ export async function putLeaderInSight(siteFile) {
 }
 
 /**
- * Waits until the site has a majority, and adds a new season if the sales of all events have ended.
+ * Waits until the site has a majority, and adds one game if the sales of all have ended.
  * @param {string} siteFile
  * @returns whether it did
  */
-export async function renewSeason(siteFile) {
+export function renewGame(siteFile) {
+  return addGames(siteFile, (onSale) => (onSale.length === 0 ? createSeason(Date.now()).slice(0, 1) : []));
+}
+
+/**
+ * Adds whatever the site lacks of the season: its games with their reserve, a guest list, an order at will-call, and a pass list to import.
+ * @param {string} siteFile
+ */
+export async function addSeason(siteFile) {
+  // The demo's windows offer the pass lists in this folder. A visitor may have edited this one.
+  const passList = path.join(path.dirname(siteFile), path.basename(PASS_LIST_FILE));
+  if (!existsSync(passList)) copyFileSync(PASS_LIST_FILE, passList);
+  await addGames(siteFile, (onSale) => createSeason(Date.now()).filter(({ name }) => !onSale.includes(name)));
+  await addGuestList(siteFile);
+  await addPickUp(siteFile);
+}
+
+/**
+ * @param {string} siteFile
+ * @param {(namesOnSale: readonly string[]) => ReturnType<typeof createSeason>} choose
+ * @returns whether it has added any
+ */
+async function addGames(siteFile, choose) {
   const response = await askMajority(siteFile, 'show');
-  if (!response?.ok || response.op !== 'show' || !response.state.events.every(haveSalesEnded)) return false;
-  const knownIds = response.state.events.map(({ id }) => id);
-  let isRenewed = false;
-  for (const { id, name, starts, capacity, categories } of createSeason(Date.now()).filter((event) => !knownIds.includes(event.id))) {
+  if (!response?.ok || response.op !== 'show') return false;
+  const { events } = response.state;
+  const games = choose(events.flatMap((event) => (haveSalesEnded(event) ? [] : event.name)));
+  let hasAdded = false;
+  for (const { id, name, starts, capacity, categories, keep = 0 } of games.filter(
+    (game) => !events.some((event) => event.id === game.id),
+  )) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
     const idChecks = categories.flatMap((category) => (category.checkId ? category.id : [])).join(',') || 'none';
     const priceOptions = ['--price', prices, '--check-id', idChecks, '--comp', COMP_PRICE.id];
-    const options = ['--capacity', String(capacity), ...priceOptions, '--starts', starts, '--name', name];
-    if ((await askMajority(siteFile, 'event', 'create', id, ...options, '--id', `season-${id}`))?.ok) isRenewed = true;
+    const options = ['--capacity', String(capacity), '--keep', String(keep), ...priceOptions, '--starts', starts, '--name', name];
+    if ((await askMajority(siteFile, 'event', 'create', id, ...options, '--id', `demo-game-${id}`))?.ok) hasAdded = true;
   }
-  return isRenewed;
+  return hasAdded;
 }
 
 /**
@@ -196,7 +214,7 @@ export async function renewSeason(siteFile) {
  * whichever the gate accepts. The request's id marks it as housekeeping.
  * @param {string} siteFile
  */
-export async function addGuestList(siteFile) {
+async function addGuestList(siteFile) {
   const response = await askMajority(siteFile, 'show');
   const events = response?.ok && response.op === 'show' ? response.state.events.filter((event) => !haveSalesEnded(event)) : [];
   if (events.length === 0 || events.some(({ lists }) => lists?.some(({ count }) => count > 0))) return;
@@ -209,7 +227,7 @@ export async function addGuestList(siteFile) {
  * The request's id marks it as housekeeping.
  * @param {string} siteFile
  */
-export async function addPickUp(siteFile) {
+async function addPickUp(siteFile) {
   const [shown, found] = [await askMajority(siteFile, 'show'), await askMajority(siteFile, 'will-call')];
   const event = shown?.ok && shown.op === 'show' ? shown.state.events.findLast((other) => other.open && !haveSalesEnded(other)) : undefined;
   if (event === undefined || !found?.ok || found.op !== 'will-call' || found.sales.some(({ pickedUp }) => !pickedUp)) return;
@@ -220,8 +238,15 @@ export async function addPickUp(siteFile) {
  * Just after a start, the log's time is still that of the last run, so `ended` may be missing. The event's dates tell as well.
  * @param {import('../../shared/api/responses').ShowResponse['state']['events'][number]} event
  */
-function haveSalesEnded({ ended, reopened, starts, ends, salesEnd }) {
-  return ended || (!reopened && Date.parse(salesEnd ?? ends ?? starts ?? '') + LONGEST_EVENT_MS < Date.now());
+function haveSalesEnded({ ended, reopened, starts, ends, salesEnd, allDay }) {
+  const end = Date.parse(salesEnd ?? ends ?? '') || Date.parse(starts ?? '') + DURATION_HOURS[allDay ? 'allDay' : 'timed'] * HOUR_MS;
+  return ended || (!reopened && end < Date.now());
+}
+
+/** Stops the kiosks of the demo site that run in other terminals. @param {string} siteFile */
+export async function stopOtherKiosks(siteFile) {
+  for (const { id } of await findBusyPorts(siteFile, ALL_KIOSKS))
+    if ((await sendCommand(siteFile, id, ['stop']))?.ok) while ((await findBusyPorts(siteFile, [id])).length > 0) await sleep(RETRY_MS);
 }
 
 /**

@@ -19,6 +19,7 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 
 /**
  * Returns the example site's events, moved so that the first one begins within the next 24 hours. Each event's id begins with its new date.
+ * The first event uses plain Multi-Paxos. The second gets reserves, so that it can be sold offline.
  * @param {number} now ms since 1970
  */
 export function createSeason(now) {
@@ -28,15 +29,15 @@ export function createSeason(now) {
   return events.map((event, index) => {
     const starts = addDays(event.starts, offsetDays, timeZone);
     const categories = [...event.categories, COMP_PRICE];
-    return { ...event, id: `${starts.slice(0, 10)}-${event.id}`, starts, categories, ...(index === 0 && { capacity: FIRST_CAPACITY }) };
+    const stock = [{ capacity: FIRST_CAPACITY }, { keep: DEMO_RESERVE_SIZE }][index];
+    return { ...event, id: `${starts.slice(0, 10)}-${event.id}`, starts, categories, ...stock };
   });
 }
 
-/** Writes a site file with a season that begins now, and returns its path. */
-export function writeSeasonFile(file = path.join(ROOT, 'out', 'season.json')) {
+/** Writes a site file with the first games of a season that begins now, and returns its path. */
+export function writeSeasonFile(file = path.join(ROOT, 'out', 'season.json'), gameCount = Number.POSITIVE_INFINITY) {
   const tempFile = `${file}.${process.pid}`;
-  // The demo opens on the first event, which uses plain Multi-Paxos. The second event gets reserves, so that it can be sold offline.
-  const events = createSeason(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_RESERVE_SIZE } : event));
+  const events = createSeason(Date.now()).slice(0, gameCount);
   writeFileSync(tempFile, JSON.stringify({ ...readJson(EXAMPLE_FILE), events }, null, 2));
   move(tempFile, file);
   return file;

@@ -5,14 +5,14 @@ import { DEMO_REQUEST_PREFIX } from '../constants';
 import type { LoggedCommand } from './log';
 
 /**
- * Reports whether nobody has asked for a command: it takes or returns a reserve, or gives the demo its clerk, a shift, its list, its
- * pick-up or its leader.
+ * Reports whether nobody has asked for a command: it takes or returns a reserve, or gives the demo its clerk, a shift, its games, its list,
+ * its pick-up or its leader.
  * @param hasNews whether a `settle` reports offline work, which somebody did ask for
  */
 export function isAutomatic({ op, requestId }: Pick<LoggedCommand, 'op' | 'requestId'>, hasNews: boolean): boolean {
   if (op === 'settle') return !hasNews;
   if (op === 'buy') return requestId.startsWith(`${DEMO_REQUEST_PREFIX}pick-up-`);
-  return op === 'lend' || (['clerk', 'shift', 'change', 'list'].includes(op) && requestId.startsWith(DEMO_REQUEST_PREFIX));
+  return op === 'lend' || (['clerk', 'shift', 'change', 'event', 'list'].includes(op) && requestId.startsWith(DEMO_REQUEST_PREFIX));
 }
 
 /** Reports whether a command in the log is automatic, and has succeeded. */

@@ -5,6 +5,7 @@
 import path from 'node:path';
 import { listKiosksIn } from '../../../shared/domain/site/keys';
 import { Engine } from '../../core/engine';
+import { DemoSwitch } from '../../io/driver/demoSwitch';
 import { Driver, type DriverListener } from '../../io/driver/driver';
 import { Links } from '../../io/driver/links';
 import { SlowMotion } from '../../io/driver/slowMotion';
@@ -90,7 +91,8 @@ function assembleBase(options: KioskOptions, data: KioskData, listener: DriverLi
   });
   const history: History = new History(store.archive, { slot, hash }, (error) => driver.fail(error));
   const machine = new Engine(createEngineConfig(files, self, store, dataFolder), { ...persisted, fences: saved.fences });
-  const slowMotion = new SlowMotion(siteFiles.site.demo && !isInstalled() ? siteFolder : null);
+  const demoFolder = siteFiles.site.demo && !isInstalled() ? siteFolder : null;
+  const [slowMotion, split] = [new SlowMotion(demoFolder), new DemoSwitch(demoFolder, 'split')];
   const driver = new Driver(machine, store, history, listener, slowMotion);
   const { engine } = driver;
   const backups = new AutomaticBackups({
@@ -138,7 +140,7 @@ function assembleBase(options: KioskOptions, data: KioskData, listener: DriverLi
     onListsChange: announce,
     onIncident: (incident) => incidents.onMeshIncident(incident),
   });
-  return { self, files, history, engine, slowMotion, driver, backups, incidents, pins, links, feed, log };
+  return { self, files, history, engine, slowMotion, split, driver, backups, incidents, pins, links, feed, log };
 }
 
 /** Creates what answers a clerk or a client. */

@@ -1,4 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
+import { SPLIT_OFF_KIOSKS } from '../../../shared/api/guide';
 import type { Request } from '../../../shared/api/requests';
 import { isFinal } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
@@ -7,6 +8,7 @@ import { DEMO_CLERK, DEMO_REQUEST_PREFIX, PERMISSIONS } from '../../../shared/co
 import type { EngineReader } from '../../core/engine';
 import type { Driver } from '../../io/driver/driver';
 import type { ClerkSession } from '../../service/signIn/session';
+import type { Parts } from './assemble';
 
 const RETRY_MS = 250;
 
@@ -53,4 +55,11 @@ export async function seedDemo({ self, engine, driver, requests }: DemoDeps): Pr
     if (!response.ok) return isFinal(response) ? 'refused' : 'try_again';
   }
   return 'ready';
+}
+
+/** Cuts or restores this kiosk's links after *Split* or *Mend*. The smaller side does that, and the other only finds it gone. */
+export function followSplit({ self, split, links, feed }: Pick<Parts, 'self' | 'split' | 'links' | 'feed'>): void {
+  const farSide = links.addresses.all().flatMap(({ kiosk }) => (SPLIT_OFF_KIOSKS.includes(kiosk) ? [] : kiosk));
+  if (SPLIT_OFF_KIOSKS.includes(self.id)) void links.setUnplugged(split.isOn ? farSide : []);
+  feed.scheduleUrgentUpdate();
 }

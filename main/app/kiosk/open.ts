@@ -2,6 +2,7 @@ import { AppError } from '../../../shared/i18n/messages';
 import { startEndpoint } from '../../io/client/endpoint';
 import { startMetrics } from '../../service/status/metrics';
 import type { Parts } from './assemble';
+import { followSplit } from './demo';
 import { runPeriodicTasks } from './housekeeping';
 import type { KioskOptions } from './options';
 import type { Shutdown } from './shutdown';
@@ -17,12 +18,14 @@ export function startEngine(parts: Parts, shutdown: Shutdown): void {
 
 /** Opens the links to other kiosks, the socket for local clients, and the metrics server. @throws if the kiosk can't listen */
 export async function openConnections(parts: Parts, { metrics }: KioskOptions, shutdown: Shutdown): Promise<void> {
-  const { driver, slowMotion, links, feed, requests, log } = parts;
+  const { driver, slowMotion, split, links, feed, requests, log } = parts;
   try {
     slowMotion.open(() => {
       driver.dispatch({ type: 'activity' });
       feed.scheduleUrgentUpdate();
     });
+    split.open(() => followSplit(parts));
+    shutdown.addServer({ close: async () => split.close() });
     await links.open();
     shutdown.addServer(await startEndpoint(parts.dataFolder, parts.service));
   } catch (error) {

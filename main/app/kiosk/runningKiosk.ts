@@ -16,7 +16,7 @@ export type RunningKiosk = ReturnType<typeof createRunningKiosk>;
 export function createRunningKiosk(parts: Parts, shutdown: Shutdown) {
   const { self, files, engine, driver, incidents, feed, log } = parts;
   const { service, session, pinReset, outbox, actions, cards, shutDrawerSales, reports, unprintedSales } = parts;
-  const { dataFolder, links, slowMotion, inviter, backups, updater, status } = parts;
+  const { dataFolder, links, slowMotion, split, inviter, backups, updater, status } = parts;
   const getSite = () => ({ uid: files.site.uid, ...getVenueSettings(parts) });
   return {
     service,
@@ -31,6 +31,7 @@ export function createRunningKiosk(parts: Parts, shutdown: Shutdown) {
     dataFolder,
     links,
     slowMotion,
+    split,
     inviter,
     backups,
     updater,

@@ -1,17 +1,19 @@
 import { existsSync, type FSWatcher, watch } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
-import { GUIDE_STEPS, type GuideStep, type GuideView } from '../../../shared/api/guide';
+import { GROWN_MEMBER_COUNT, GUIDE_STEPS, type GuideStep, type GuideView } from '../../../shared/api/guide';
 import type { KioskView } from '../../../shared/api/service';
+import type { KioskId } from '../../../shared/ballot';
 import type { TraceEvent } from '../../../shared/commands/site/trace';
+import type { DemoSwitch } from '../../io/driver/demoSwitch';
 import { createDurably } from '../../io/storage/files';
-
-/** The story ends when the site has this many members. */
-const GROWN_MEMBER_COUNT = 5;
 
 export interface GuideDeps {
   /** The folder of the demo site. */
   readonly folder: string;
+  readonly self: KioskId;
+  readonly split: Pick<DemoSwitch, 'isOn'>;
+  readonly slowMotion: Pick<DemoSwitch, 'setOn'>;
   /** Returns this kiosk's protocol events after the one with the given number. */
   readonly listEvents: (after: number) => readonly TraceEvent[];
   readonly onChange: () => void;
@@ -20,7 +22,7 @@ export interface GuideDeps {
 
 /**
  * The demo's guide. Each kiosk ticks off the steps that it sees happen. The story crashes kiosks, so the ticks are files in the site's
- * folder, where every window finds them. `npm start` deletes those named `guide-run-*` (scripts/start/demo.mjs).
+ * folder, where every window finds them. `npm start` takes them back, and chooses the guide's window (scripts/start/guide.mjs).
  */
 export class Guide {
   private version = 0;
@@ -29,7 +31,7 @@ export class Guide {
 
   constructor(private readonly deps: GuideDeps) {
     this.watcher = watch(deps.folder, { persistent: false }, (_, name) => {
-      if (name?.startsWith('guide-') === false) return;
+      if (name !== null && !/^(guide-|split$)/.test(name)) return;
       this.version += 1;
       deps.onChange();
     }).on('error', () => this.close());
@@ -37,7 +39,8 @@ export class Guide {
 
   view(): GuideView {
     const done = GUIDE_STEPS.filter((step) => existsSync(this.file(`run-${step}`)));
-    return { version: this.version, isHidden: existsSync(this.file('hidden')), done };
+    const [isHidden, isHere] = [existsSync(this.file('hidden')), existsSync(this.file(`at-${this.deps.self}`))];
+    return { version: this.version, isHidden, isHere, isSplit: this.deps.split.isOn, done };
   }
 
   /** Hides or shows the guide in all windows. That lasts beyond the next `npm start`. */
@@ -47,19 +50,22 @@ export class Guide {
 
   /** Ticks off what has happened since the last call. Call it with each new view of the kiosk. */
   async onView(view: KioskView): Promise<void> {
-    const steps = new Set<GuideStep>();
+    const [steps, isSplit] = [new Set<GuideStep>(), this.deps.split.isOn];
     for (const event of this.deps.listEvents(this.lastSeq)) {
       this.lastSeq = event.seq;
       if (event.kind !== 'chosen' || !event.hasSale) continue;
       if (event.finished?.isSale) steps.add('rescue');
       // A kiosk that catches up has cast no vote, and the sales that it fetches may be old.
-      else if (event.voters.length > 0) steps.add('buy');
+      else if (event.voters.length > 0) steps.add(isSplit ? 'outvote' : 'buy');
     }
     const members = listVoters(view);
     const isSelling = view.connection === 'selling';
     // A new leader sells before the others hear of it, when their windows still show the election.
-    if (isSelling && view.role === 'follower' && members.every(({ commitIndex }) => commitIndex === view.applied)) steps.add('restart');
+    const isWhole = isSelling && view.role === 'follower' && members.every(({ commitIndex }) => commitIndex === view.applied);
+    if (isWhole) steps.add('restart');
+    if (isWhole && !isSplit) steps.add('mend');
     if (members.length >= GROWN_MEMBER_COUNT) steps.add('grow');
+    if (view.kiosks.some(({ key }) => key === 'retired') && members.length < GROWN_MEMBER_COUNT) steps.add('retire');
     await this.tickOff(steps);
   }
 
@@ -67,8 +73,10 @@ export class Guide {
   async onSaleAttempt(view: KioskView): Promise<void> {
     const members = listVoters(view);
     const linkedCount = members.filter(({ isConnected }) => isConnected).length;
+    if (2 * linkedCount > members.length) return;
+    if (this.deps.split.isOn) await this.tickOff(new Set(['split']));
     // An unplugged kiosk knows nothing about the others, which may well have a majority.
-    if (!view.isUnplugged && 2 * linkedCount <= members.length) await this.tickOff(new Set(['majority']));
+    else if (!view.isUnplugged) await this.tickOff(new Set(['majority']));
   }
 
   /** Call this when the visitor has pressed *Show*. */
@@ -86,6 +94,7 @@ export class Guide {
     const open = GUIDE_STEPS.filter((step) => !done.includes(step));
     const due = open.filter((_, index) => open.slice(0, index + 1).every((step) => steps.has(step)));
     await Promise.all(due.map((step) => this.save(`run-${step}`)));
+    if (due.includes('rescue')) await this.deps.slowMotion.setOn(false);
   }
 
   /** Creates a file, unless another kiosk has done so. */

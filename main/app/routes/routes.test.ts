@@ -245,7 +245,8 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
     deposits deposit printDepositSlip printDropSlip printShiftReport shiftReport exportCsv
     exportWorkbook exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode
-    printEmergencySheet backupProgress backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteSaleAttempt noteShownLog startKiosk`;
+    printEmergencySheet backupProgress backUpNow setCable setSlowMotion setSplit stoppedKiosks guide setGuide noteSaleAttempt
+    noteShownLog startKiosk changeDemo`;
   expect(served).toEqual(harmless.split(/\s+/));
 });
 

@@ -31,7 +31,7 @@ const COMPACT_VIEWPORT = { width: 560, height: 400, maxWidth: 940, maxHeight: 58
 /** The smallest landscape viewport in which the regular layout has room for the demo's buttons. */
 const DEMO_VIEWPORT: Size = { width: 861, height: 665 };
 export const COLUMN_COUNT = 3;
-/** The columns of tiles 4, 5 and 6. The middle one is shared last, because its window shows the protocol and the guide. */
+/** The columns of tiles 4, 5 and 6. The middle one is shared last, because its window shows the guide (scripts/start/guide.mjs). */
 export const LOWER_COLUMNS: readonly number[] = [0, 2, 1];
 /**
  * The space to leave for a window's frame, in pixels. On Linux a window's bounds exclude its frame, and Electron doesn't report the frame's

@@ -250,9 +250,10 @@ function setupServices(
   };
 }
 
-function startGuide({ service, links }: RunningKiosk, folder: string): Guide {
+function startGuide({ service, links, split, slowMotion }: RunningKiosk, folder: string): Guide {
   const onChange = () => void publisher.publish('guide');
-  const guide = new Guide({ folder, listEvents: (after) => links.trace.listEvents(after), onChange, log });
+  const listEvents = (after: number) => links.trace.listEvents(after);
+  const guide = new Guide({ folder, self: service.view().kiosk.id, split, slowMotion, listEvents, onChange, log });
   service.subscribe((view) => void guide.onView(view));
   return guide;
 }

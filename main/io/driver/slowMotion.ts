@@ -1,15 +1,10 @@
-import { existsSync, type FSWatcher, watch } from 'node:fs';
-import { rm } from 'node:fs/promises';
-import path from 'node:path';
 import type { KioskId } from '../../../shared/ballot';
-import { writeDurably } from '../storage/files';
+import { DemoSwitch } from './demoSwitch';
 
 /** How long a message travels in slow motion. That is also the time in which a crash of the leader leaves a sale open. */
 export const SLOW_MOTION_DELAY_MS = 1_500;
 /** How many times slower the engine's clock runs. To the engine a message then takes 25 ms, as on a healthy network. */
 export const SLOW_MOTION_FACTOR = 60;
-/** Slow motion is on while the site's folder has a file of this name. `npm start` deletes it (scripts/start/demo.mjs). */
-export const SLOW_MOTION_FILE = 'slow-motion';
 
 interface Arrival {
   readonly from: KioskId;
@@ -22,8 +17,7 @@ interface Arrival {
  * The demo's slow motion. It delays whatever arrives on the links, and slows the engine's clock to match, so that no time limit expires and
  * the protocol does just what it does at full speed.
  *
- * The receiver holds a message back, so it still arrives if its sender crashes, and is lost if its receiver does. The switch is a file,
- * because the demo's kiosks share the site's folder, and it must also reach those that are unplugged or start later.
+ * The receiver holds a message back, so it still arrives if its sender crashes, and is lost if its receiver does.
  */
 export class SlowMotion {
   /** Whether the site's switch is on. */
@@ -33,30 +27,24 @@ export class SlowMotion {
   private changedAt = { real: 0, engine: 0 };
   /** What is on its way, oldest first. */
   private readonly arrivals = new Set<Arrival>();
-  private watcher: FSWatcher | null = null;
+  private readonly switch: DemoSwitch;
 
   /** @param siteFolder the folder of the demo site. If it is null, slow motion can't be switched on */
-  constructor(private readonly siteFolder: string | null) {}
+  constructor(siteFolder: string | null) {
+    this.switch = new DemoSwitch(siteFolder, 'slow-motion');
+  }
 
   /** Follows the site's switch until `close` is called. `onChange` is called whenever `isOn` changes. */
   open(onChange: () => void): void {
-    const { siteFolder } = this;
-    if (siteFolder === null) return;
-    const read = () => {
-      const isOn = existsSync(path.join(siteFolder, SLOW_MOTION_FILE));
-      if (isOn === this.isOn) return;
-      this.update(isOn, this.hasMajority);
+    this.switch.open(() => {
+      this.update(this.switch.isOn, this.hasMajority);
       onChange();
-    };
-    this.watcher = watch(siteFolder, { persistent: false }, read).on('error', () => this.watcher?.close());
-    read();
+    });
   }
 
   /** Sets the switch for all kiosks of the site. Outside the demo it does nothing. */
-  async setOn(isOn: boolean): Promise<void> {
-    if (this.siteFolder === null) return;
-    const file = path.join(this.siteFolder, SLOW_MOTION_FILE);
-    await (isOn ? writeDurably(file, '') : rm(file, { force: true }));
+  setOn(isOn: boolean): Promise<void> {
+    return this.switch.setOn(isOn);
   }
 
   /** A kiosk without links to a majority runs at full speed. It has nothing to show, and would take a minute to refuse a sale. */
@@ -101,7 +89,7 @@ export class SlowMotion {
   }
 
   close(): void {
-    this.watcher?.close();
+    this.switch.close();
     this.dropAll();
   }
 

@@ -252,6 +252,8 @@ export const demo: Catalogue['demo'] = {
   protocol: { name: 'Zusehen', hint: 'bei Paxos' },
   log: { name: 'Anzeigen', hint: 'Stand, Protokoll' },
   kiosks: { name: 'Erweitern', hint: 'um einen Kiosk' },
+  split: { name: 'Teilen', hint: 'des Netzes' },
+  mend: { name: 'Flicken', hint: 'des Netzes' },
   crash: { name: 'Absturz', hint: 'simulieren' },
   unplug: { name: 'Trennen', hint: 'vom Netz' },
   plugIn: { name: 'Verbinden', hint: 'mit dem Netz' },
@@ -261,7 +263,12 @@ export const demo: Catalogue['demo'] = {
   },
   noMajority: 'Keine Mehrheit, also wurde nichts verkauft.',
   pair: 'Kiosk koppeln',
-  allAdded: 'Alle Kioske der Demo sind schon aufgenommen.',
+  strip: {
+    title: 'Das Ende des Protokolls dieses Kiosks',
+    members: (kiosks) => `Kioske ${kiosks}`,
+    tickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
+    refused: (command) => `${command}, abgelehnt`,
+  },
   crashTitle: (id) => `Kiosk ${id} abstürzen lassen?`,
   crashText:
     'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',

@@ -19,6 +19,12 @@ export const protocol: Catalogue['protocol'] = {
   scope: 'Nur eigene Nachrichten',
   housekeeping: 'Routine',
   housekeepingHint: 'Auch zeigen, was die Kioske von selbst tun, etwa leere Einträge, Druckvermerke und Vorräte',
+  folds: {
+    repeat: 'Einige Nachrichten wurden wiederholt',
+    catchUp: 'Ein Kiosk holt im Protokoll auf',
+    barrier: 'Die neuen Mitglieder bestätigen, dass sie das Protokoll haben',
+    lateHeartbeat: 'Ein Lebenszeichen kam verspätet',
+  },
   leads: 'führt',
   arrow: (from, to) => `Von Kiosk ${from} an ${to}:`,
   skipped: (count) => `${count} ausgelassen`,
@@ -85,38 +91,62 @@ export const protocol: Catalogue['protocol'] = {
 export const guide: Catalogue['guide'] = {
   title: 'Anleitung',
   hide: 'Anleitung ausblenden',
-  done: (step) => `Erledigt: ${step}`,
+  count: (step, steps) => `${step}/${steps}`,
   steps: {
-    buy: 'Im Normalbetrieb kaufen',
-    show: 'Drucken und anzeigen',
+    buy: 'Drei Kassen, ein Bestand',
+    show: 'Drei Kopien eines Protokolls',
     rescue: 'Absturz mitten im Verkauf',
     majority: 'Die Mehrheit verlieren',
     restart: 'Neu starten und aufholen',
     grow: 'Von drei auf fünf wachsen',
+    split: 'Zwei von dreien abteilen',
+    outvote: 'Die Mehrheit verkauft weiter',
+    mend: 'Das Netz flicken',
+    retire: 'Einen Kiosk stilllegen',
   },
   end: 'Das war Multi-Paxos',
+  stuck: 'Die Demo braucht einen Neubeginn',
+  actions: { slowMotion: 'Verlangsamen', retire: 'Stilllegen', season: 'Saison ergänzen', afresh: 'Neu beginnen' },
+  afreshTitle: 'Neu beginnen?',
+  afreshText: 'Das löscht die Demo mit all ihren Verkäufen. Die Fenster schließen sich, und drei neue öffnen sich.',
   how: {
-    buy: (seller) =>
-      `An Kiosk ${seller} „Kaufen“ drücken. Er verkauft ein Ticket und zählt selbst die Stimmen. Hier ist die Einigung zu sehen.`,
+    buy: (seller) => `Alle drei Kioske verkaufen dieselben Tickets, ohne Server.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
     show: (at) =>
-      `Im Druckdialog erzeugt „Drucken“ ein PDF, und „Fertig“ schließt ihn. An Kiosk ${at} führt „Anzeigen“ zum selben Verkauf im Protokoll.`,
-    slowMotion: 'Zuerst „Zeitlupe“ drücken, um jeder Nachricht folgen zu können.',
+      `Jeder Kiosk hat den Verkauf im Protokoll, oben im Fenster.\nIm Druckdialog „Drucken“ und dann „Fertig“ drücken. An Kiosk ${at} „Anzeigen“ drücken, für das ganze Protokoll.`,
+    slowMotion:
+      'Oben steht die Einigung: Der Hauptkiosk hat Accept gesendet, und eine Mehrheit hat angenommen.\n„Verlangsamen“ drücken, um dem nächsten Verkauf zu folgen.',
     rescue: (leader, seller) =>
-      `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} „Kaufen“ drücken. Hier ist dann die Wahl zu sehen.`,
-    election: 'Warten, bis die Kioske einen Hauptkiosk gewählt haben.',
-    again: 'Fehlt der Hauptkiosk, die Wahl verfolgen. Ist kein Verkauf offen, unten rechts „Neustart“ drücken und es erneut versuchen.',
-    watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
-    majority: (kiosk) => `An Kiosk ${kiosk} „Absturz“ drücken und bestätigen. Fehlt die Mehrheit, wird nichts beschlossen.`,
-    refuse: (seller) => `An Kiosk ${seller} „Kaufen“ drücken: Er lehnt ab.`,
-    refuseHere: '„Kaufen“ drücken: Der Kiosk lehnt ab. Dann „Zusehen“ drücken.',
-    reserve: (event) => `Das Spiel ${event} wird weiter verkauft, weil eine Mehrheit jedem Kiosk vorher einen Vorrat dafür gegeben hat.`,
-    restart: 'Unten rechts „Neustart“ drücken. Die Kioske kommen zurück und holen nach, was sie verpasst haben.',
-    plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden. Ist er vom Netz getrennt, dort „Verbinden“ drücken.`,
-    plugInHere: 'Dieser Kiosk ist vom Netz getrennt. Unten „Verbinden“ drücken, um weiterzumachen.',
-    catchUp: 'Warten, bis die Kioske einander gefunden und aufgeholt haben.',
-    caughtUp: (slot) => `Alle haben bis Eintrag ${slot} aufgeholt.`,
-    fullSpeed: '„Zeitlupe“ wieder ausschalten.',
-    grow: (at, kiosk) => `An Kiosk ${at} „Erweitern“ drücken. Kiosk ${kiosk} startet und erhält eine Stimme.`,
-    end: 'Ein Verkauf braucht eine Runde Accept, deren Stimmen der Käufer zählt. Nur eine Wahl braucht Prepare. „Trennen“ erzeugt eine Partition.',
+      `Kiosk ${leader} führt. Er soll mitten in einem Verkauf ausfallen.\nAn Kiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} „Kaufen“ drücken.`,
+    election: 'Die Kioske wählen einen Hauptkiosk.\nEinen Moment warten.',
+    again:
+      'Die anderen wählen neu. Ein Promise meldet den offenen Verkauf, und der neue Hauptkiosk vollendet ihn.\nOben zusehen. War kein Verkauf offen, „Neustart“ drücken.',
+    majority: (kiosk) =>
+      `Der neue Hauptkiosk hat den Verkauf vollendet. Die Kioske verkaufen weiter, solange sie eine Mehrheit sind.\nAn Kiosk ${kiosk} „Absturz“ drücken und bestätigen.`,
+    refuse: (seller) =>
+      `Die Mehrheit fehlt. Wer jetzt verkauft, könnte ein Ticket doppelt verkaufen.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    refuseWithReserve: (seller, event) =>
+      `Die Mehrheit fehlt. Ein Kiosk verkauft nun nur seinen Vorrat für ${event}.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    restartAll:
+      'Er hat abgelehnt. Die abgestürzten Kioske wissen noch alles und holen nach, was sie verpasst haben.\nUnten „Neustart“ drücken.',
+    restart: 'Ein Kiosk läuft nicht.\nUnten „Neustart“ drücken.',
+    plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden.\nIst er vom Netz getrennt, dort „Verbinden“ drücken.`,
+    plugInHere: 'Dieser Kiosk ist vom Netz getrennt.\nUnten „Verbinden“ drücken.',
+    catchUp: 'Die Kioske finden einander und holen auf.\nEinen Moment warten.',
+    grow: (at) =>
+      `Alle Protokolle sind wieder gleich. Ein neuer Kiosk erhält seine Stimme durch einen Eintrag.\nAn Kiosk ${at} „Erweitern“ drücken.`,
+    growMore: (at) => `Nun stimmen vier Kioske ab.\nAn Kiosk ${at} noch einmal „Erweitern“ drücken.`,
+    split: 'Fünf stimmen ab, drei sind also die Mehrheit. Nun werden die Kioske 1 und 4, links, abgetrennt.\nUnten „Teilen“ drücken.',
+    minority: (seller) => `Das Netz ist geteilt. Die beiden links sind keine Mehrheit.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    outvote: (seller) => `Er hat abgelehnt. Die anderen drei sind eine Mehrheit.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    mend: 'Den beiden Protokollen links fehlt dieser Verkauf.\nUnten „Flicken“ drücken und zusehen, wie sie aufholen.',
+    mendFirst: 'Das Netz ist geteilt.\nGeht es hier nicht weiter, unten „Flicken“ drücken.',
+    retire: (kiosk) =>
+      `Alle fünf haben wieder dasselbe Protokoll. Kiosk ${kiosk} kann durch einen Eintrag ausscheiden.\n„Stilllegen“ drücken.`,
+    end: 'Jede Mehrheit hat weiter verkauft, und kein Ticket doppelt. Eine Saison bringt mehr Spiele, Vorverkauf und Abholung.\n„Saison ergänzen“ oder „Neu beginnen“ drücken.',
+    endOfSeason:
+      'Die Saison ist im Verkauf. Ihr zweites Spiel hat einen Vorrat, den auch ein Kiosk ohne Netz verkauft.\nDas ausprobieren, ebenso Abholung und Einlass.',
+    soldOut: 'Alle Tickets sind verkauft.\n„Neu beginnen“ drücken, für einen neuen Bestand.',
+    gamesOver: 'Kein Spiel ist mehr im Verkauf.\n„Neu beginnen“ drücken, für ein neues.',
+    tooFew: 'Dieser Schritt braucht fünf Kioske, doch einer ist stillgelegt.\n„Neu beginnen“ drücken.',
   },
 };

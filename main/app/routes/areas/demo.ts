@@ -11,6 +11,10 @@ import { noArgument, route } from '../router';
 /** The routes that only the demo uses. */
 export function createDemoRoutes({ kiosk, guide, mode }: RouteDeps) {
   const { service } = kiosk;
+  /** scripts/start.mjs reads the kiosk's stdout, and acts on such a line. */
+  const askScript = (line: string) => {
+    if (mode === 'demo') writeLines(process.stdout, line);
+  };
   return {
     /** In the demo, simulates unplugging this kiosk's network cable, or plugging it back in. */
     setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {
@@ -18,6 +22,8 @@ export function createDemoRoutes({ kiosk, guide, mode }: RouteDeps) {
     }),
     /** In the demo, switches slow motion on or off for all kiosks. */
     setSlowMotion: route(['kiosks'], z.enum(['on', 'off']), (state) => kiosk.slowMotion.setOn(state === 'on')),
+    /** In the demo, splits the network in two, or mends it. */
+    setSplit: route(['kiosks'], z.enum(['on', 'off']), (state) => kiosk.split.setOn(state === 'on')),
     /** In the demo, returns the members that are not running. The links can't tell them from those that are only unplugged. */
     stoppedKiosks: route(['kiosks'], noArgument, async () => {
       if (mode !== 'demo') return [];
@@ -32,9 +38,9 @@ export function createDemoRoutes({ kiosk, guide, mode }: RouteDeps) {
     /** Tells the guide that *Buy* was pressed without a majority. A sale that the page refuses never reaches the kiosk. */
     noteSaleAttempt: route(['sell'], noArgument, () => guide?.onSaleAttempt(service.view())),
     noteShownLog: route(['kiosks'], noArgument, () => guide?.onShownLog()),
-    /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
-    startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
-      if (mode === 'demo') writeLines(process.stdout, `start ${id}`);
-    }),
+    /** In the demo, starts another kiosk. */
+    startKiosk: route(['kiosks'], kioskIdSchema, (id) => askScript(`start ${id}`)),
+    /** In the demo, adds the season, or deletes the site and opens a new one. */
+    changeDemo: route(['kiosks'], z.enum(['season', 'afresh']), askScript),
   } satisfies RouteTable;
 }

@@ -117,12 +117,14 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   backUpNow: { roles: 'kiosks', validArgument: undefined },
   setCable: { roles: 'kiosks', validArgument: 'out' },
   setSlowMotion: { roles: 'kiosks', validArgument: 'on' },
+  setSplit: { roles: 'kiosks', validArgument: 'on' },
   stoppedKiosks: { roles: 'kiosks', validArgument: undefined },
   guide: { roles: 'kiosks', validArgument: undefined },
   setGuide: { roles: 'kiosks', validArgument: 'hidden' },
   noteSaleAttempt: { roles: 'sell', validArgument: undefined },
   noteShownLog: { roles: 'kiosks', validArgument: undefined },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
+  changeDemo: { roles: 'kiosks', validArgument: 'season' },
 };
 
 const choices = { kioskMode: true, printsAtOnce: true, startAtLogin: true, language: 'en', printer: null, paper: 'roll80' } as const;

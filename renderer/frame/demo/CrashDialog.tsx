@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import { notify } from '../api/call';
-import { useWholeView } from '../api/queries';
-import { messages } from '../messages';
-import { useTrace } from '../protocol/useTrace';
-import { Button } from '../ui/Button';
-import { Dialog, DialogActions } from '../ui/Dialog';
-import { useEffect } from '../ui/effects';
-import { ErrorLine } from '../ui/errors';
+import { notify } from '../../api/call';
+import { useWholeView } from '../../api/queries';
+import { messages } from '../../messages';
+import { useTrace } from '../../protocol/useTrace';
+import { Button } from '../../ui/Button';
+import { Dialog, DialogActions } from '../../ui/Dialog';
+import { useEffect } from '../../ui/effects';
+import { ErrorLine } from '../../ui/errors';
 
 const crash = () => notify('execute', { op: 'exit' });
 

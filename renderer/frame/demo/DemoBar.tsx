@@ -1,46 +1,57 @@
-import { ArrowRightLeft, CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
+import { ArrowRightLeft, CirclePlus, type LucideIcon, Merge, Plug, RotateCw, ScrollText, Split, Ticket, Unplug, Zap } from 'lucide-react';
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
-import { isNonVoter } from '../../shared/readiness/members';
-import { notify } from '../api/call';
-import { getCached, useView, windowMode } from '../api/queries';
-import { startKiosks } from '../features/cluster/startKiosks';
-import { useStoppedKiosks } from '../features/cluster/useStoppedKiosks';
-import { toast } from '../features/feedback/Toast';
-import { ignoreDoubleTap } from '../input/touch';
-import { type ChangeController, findBlockedReason } from '../kiosks/useMembershipChange';
-import { messages } from '../messages';
-import { sellNow } from '../sell/checkout/store';
-import { needsOtherKiosks } from '../sell/sellCheck';
-import { inputError } from '../ui/errors';
+import { isNonVoter } from '../../../shared/readiness/members';
+import { notify } from '../../api/call';
+import { getCached, onResult, useRoute, useView, windowMode } from '../../api/queries';
+import { startKiosks } from '../../features/cluster/startKiosks';
+import { useStoppedKiosks } from '../../features/cluster/useStoppedKiosks';
+import { hideToast, toast } from '../../features/feedback/Toast';
+import { ignoreDoubleTap } from '../../input/touch';
+import { type ChangeController, findBlockedReason } from '../../kiosks/useMembershipChange';
+import { messages } from '../../messages';
+import { sellNow } from '../../sell/checkout/store';
+import { needsOtherKiosks } from '../../sell/sellCheck';
+import { inputError } from '../../ui/errors';
+import { reachesMajority } from '../connectionText';
+import { useNavigation } from '../navigation';
+import type { Screen } from '../screens';
 import { CrashDialog } from './CrashDialog';
-import { reachesMajority } from './connectionText';
-import { useNavigation } from './navigation';
-import type { Screen } from './screens';
+
+/** The refusal would otherwise stand beside "Selling" until the next tap. */
+function hideToastWithMajority(): void {
+  const stop = onResult('view', (view) => {
+    if (!reachesMajority(view)) return;
+    stop();
+    hideToast();
+  });
+}
 
 function buy(): void {
   const reason = sellNow();
   const lacksMajority = !reachesMajority(getCached('view')!);
   if (lacksMajority) notify('noteSaleAttempt');
-  if (reason !== null)
-    toast(inputError(() => (lacksMajority && needsOtherKiosks(reason) ? messages.demo.noMajority : messages.sell.disabled[reason])));
+  if (reason === null) return;
+  const isRefused = lacksMajority && needsOtherKiosks(reason);
+  toast(inputError(() => (isRefused ? messages.demo.noMajority : messages.sell.disabled[reason])));
+  if (isRefused) hideToastWithMajority();
 }
 
 /** Starts the first kiosk that has no vote, and gives it one. The Kiosks screen shows the progress, or what blocks it. */
 function addKiosk(change: ChangeController): void {
   const view = getCached('view')!;
   const next = view.kiosks.find(isNonVoter);
-  if (findBlockedReason(view, change) !== null) return;
+  if (next === undefined || findBlockedReason(view, change) !== null) return;
   change.dismiss();
-  if (next?.isConnected === false) notify('startKiosk', next.id);
-  if (next === undefined) toast(messages.demo.allAdded);
-  else void change.run({ op: 'add_kiosk', kiosk: next.id });
+  if (!next.isConnected) notify('startKiosk', next.id);
+  void change.run({ op: 'add_kiosk', kiosk: next.id });
 }
 
 /** The demo's toolbar, with the basic commands buy, show and add_kiosk, the protocol behind them, and the faults that it survives. */
 export function DemoBar({ screen, change }: { screen: Screen; change: ChangeController }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
-  const isUnplugged = useView((view) => view.isUnplugged);
+  const [isUnplugged, canGrow] = useView((view) => [view.isUnplugged, view.kiosks.some(isNonVoter)] as const);
+  const isSplit = useRoute('guide').data?.isSplit;
   const { demo } = messages;
   const [stoppedKiosks, { onNavigate }] = [useStoppedKiosks(), useNavigation()];
   const restart = () => startKiosks(stoppedKiosks);
@@ -55,7 +66,14 @@ export function DemoBar({ screen, change }: { screen: Screen; change: ChangeCont
       <Step icon={Ticket} {...demo.sell} onClick={runOn('sell', buy)} />
       <Step icon={ArrowRightLeft} {...demo.protocol} current={screen === 'protocol'} onClick={() => onNavigate('protocol')} />
       <Step icon={ScrollText} {...demo.log} current={screen === 'log'} onClick={runOn('log', () => notify('noteShownLog'))} />
-      <Step icon={CirclePlus} {...demo.kiosks} onClick={runOn('kiosks', () => addKiosk(change))} />
+      {/* Once every kiosk has been added, the same button splits them. */}
+      {isSplit ? (
+        <Step icon={Merge} {...demo.mend} onClick={() => notify('setSplit', 'off')} />
+      ) : isSplit === false && !canGrow ? (
+        <Step icon={Split} {...demo.split} onClick={() => notify('setSplit', 'on')} />
+      ) : (
+        <Step icon={CirclePlus} {...demo.kiosks} onClick={canGrow ? runOn('kiosks', () => addKiosk(change)) : undefined} />
+      )}
       {windowMode() === 'demo' && (
         <Step
           icon={isUnplugged ? Plug : Unplug}
