@@ -375,8 +375,6 @@ test('the guide leads through the story by taps alone, and starts it afresh', EL
   await checkThemes(page, 'the guide');
   await animation.addFrame('Three kiosks sell one pool of 100 tickets, without a server.', 3, windows);
 
-  // On a busy machine, the checks above may have caused an election.
-  await letLead(leaderPage, 3);
   await followGuide('no server', page, windows);
   await expectLogsEnd(windows, 'ticket 1');
   await expect(leaderPage.locator('.event')).toContainText('99 of 100 left');
@@ -384,11 +382,13 @@ test('the guide leads through the story by taps alone, and starts it afresh', EL
   await followGuide('the whole log', page, windows);
   await expect(printDialog(buyPage)).toBeHidden();
   await expect(leaderPage.locator('.log-rows')).toContainText('Buy 1 × UCSB v UCLA');
-  await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
+  await expect(page.locator('.diagram-row[data-type=chosen]').last()).toContainText('buy 1');
   await expect(page.locator('.diagram-row:is([data-type=commit], [data-type=accept]:has-text("shift"))')).toHaveCount(0);
   await compareWith([leaderPage], ': buy 1');
   await animation.addFrame('With a stable leader, one round of Accept is enough.', 3.5, [page, buyPage, leaderPage]);
 
+  // On a busy machine, the checks above may have caused an election.
+  await letLead(leaderPage, 3);
   await followGuide('follow the next sale', page, windows);
   await checkThemes(page, 'slow motion');
   await followGuide('Kiosk 3 leads', page, windows);

@@ -31,13 +31,12 @@ export class Animation {
     this.frames.push({ caption, seconds, windows: await Promise.all(pages.map((page) => captureWindow(page))) });
   }
 
-  /** Adds the middle window's diagram and sentence as large as they fit, to be read at the README's width, beside the left window. */
+  /** Adds the middle window's diagram and sentence at twice their size, to be read at the README's width, beside the left window. */
   async addCloseUp(caption: string, seconds: number, middle: Page, left: Page): Promise<void> {
     if (!this.isRecording) return;
     const clip = await middle.evaluate(() => {
       const bottom = (document.querySelector('.protocol-sentence')!.getBoundingClientRect().bottom + 6) * devicePixelRatio;
-      const top = (document.querySelector('.diagram')!.getBoundingClientRect().top - 6) * devicePixelRatio;
-      return { x: 0, y: top, width: outerWidth, height: bottom - top, scale: outerHeight / (bottom - top) };
+      return { x: 0, y: bottom - outerHeight / 2, width: outerWidth, height: outerHeight / 2, scale: 2 };
     });
     this.frames.push({ caption, seconds, windows: await Promise.all([captureWindow(middle, { clip }), captureWindow(left)]) });
   }
