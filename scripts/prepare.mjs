@@ -8,7 +8,9 @@ async function main() {
   if (hasBuildTools()) return build();
   // npm sets this variable in its temporary clone. With --global, it links that clone instead of installing the tools, and then deletes it.
   if (process.env._PACOTE_NO_PREPARE_ !== undefined)
-    throw new SetupError("npm can't build a Git URL with --global. Run `npm pack URL`, and then `npm install --global` with that tarball.");
+    throw new SetupError(
+      "npm can't build a Git URL with --global. Run `npm pack --allow-git=all URL`, and then `npm install --global` with that tarball.",
+    );
   // In a checkout without the tools, as after NODE_ENV=production, the first program that is started installs them and builds.
 }
 

@@ -17,7 +17,7 @@ permissions:
 jobs:
   run:
     name: ${{ inputs.name }}
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 120
     container:
       # The oldest Node that is supported. The image also has Git and a compiler, and the tests install their other packages.
@@ -28,7 +28,7 @@ jobs:
       # A skipped test then counts as a failure.
       CI: "true"
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The tests build earlier releases from their commits.
@@ -42,7 +42,7 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends systemd libglib2.0-bin
       - run: ${{ inputs.command }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-results-${{ inputs.name }}

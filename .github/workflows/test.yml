@@ -12,23 +12,28 @@ permissions:
 
 jobs:
   debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together they are all of .ci/run. e2e/platforms/workflow.test.ts compares the two.
+        groups: [lint types unit, live, platforms nemesis, e2e]
     uses: ./.github/workflows/debian.yml
     with:
-      name: all
-      command: .ci/run
+      name: ${{ matrix.groups }}
+      command: .ci/run ${{ matrix.groups }}
 
   test:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, windows-2025, macos-15, macos-15-intel]
+        os: [ubuntu-24.04, ubuntu-26.04, windows-2025, macos-26, macos-26-intel]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
@@ -38,13 +43,11 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends xvfb xauth libgtk-3-0t64 libnss3 libasound2t64 libgbm1 libx11-xcb1 \
             poppler-utils zbar-tools
-      - name: Enlarge the screen, and turn off the printers so that tickets are PDF files
+      - name: Enlarge the screen
         if: runner.os == 'Windows'
         shell: powershell
         continue-on-error: true
-        run: |
-          Stop-Service -Name Spooler -Force
-          Set-DisplayResolution -Width 1920 -Height 1080 -Force
+        run: Set-DisplayResolution -Width 1920 -Height 1080 -Force
       - run: npm run setup
       - name: Check that Electron is the official one, not the fallback
         id: electron
@@ -66,10 +69,10 @@ jobs:
           else
             npx playwright test unpacked.spec --output test-results/packaged
           fi
-      - uses: actions/upload-artifact@v6
-        if: ${{ !cancelled() && steps.dist.outcome == 'success' }}
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() && steps.dist.outcome == 'success' && matrix.os != 'ubuntu-26.04' }}
         with:
-          # Installers of a system that has failed can be examined, but are not published.
+          # Both Ubuntus make the same files. Installers of a system that has failed can be examined, but are not published.
           name: installers-${{ job.status }}-${{ matrix.os }}
           if-no-files-found: error
           compression-level: 0
@@ -79,7 +82,7 @@ jobs:
             release/*.AppImage
             release/*.exe
             release/*.dmg
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-results-${{ matrix.os }}
@@ -90,15 +93,15 @@ jobs:
     # are added if it passes when it is run again.
     if: ${{ !cancelled() && needs.debian.result == 'success' && github.event_name == 'push' && github.ref_type == 'tag' }}
     needs: [debian, test]
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 15
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: installers-success-*
           merge-multiple: true

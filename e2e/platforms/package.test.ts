@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import path from 'node:path';
@@ -20,6 +20,7 @@ import { copySources, expectStory, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, 
 
 const INSTALL = { timeout: 1_200_000 };
 const TARBALL = `quorum-kiosk-${version}.tgz`;
+const COMMIT = 'git init -q && git add -A && git -c user.name=test -c user.email=test@quorum-kiosk.invalid commit -qm Test';
 
 skipAllBecause(whyNoStranger());
 
@@ -52,8 +53,7 @@ async function makeEmptyFolder(name: string): Promise<Place> {
 async function createClone(): Promise<void> {
   await copySources(inHome('clone'));
   await user.chown(inHome('clone'));
-  const commit = 'git init -q && git add -A && git -c user.name=test -c user.email=test@quorum-kiosk.invalid commit -qm Test';
-  await run(['sh', '-c', commit], { cwd: inHome('clone') });
+  await run(['sh', '-c', COMMIT], { cwd: inHome('clone') });
 }
 
 beforeAll(async () => {
@@ -64,6 +64,7 @@ beforeAll(async () => {
     PATH: `${path.dirname(process.execPath)}:/usr/bin:/usr/sbin`,
     npm_config_prefer_offline: 'true',
     npm_config_audit: 'false',
+    npm_config_yes: 'true',
     npm_config_update_notifier: 'false',
   };
   // The checkout is built, and other tests are using that build.
@@ -108,26 +109,55 @@ it('the advice names npx if npm has installed the package in a project, or for n
   expect(findOwnCommand(root)).toBe('npx quorum-kiosk');
   await writeFile(tempPath('package.json'), JSON.stringify({ _npx: { packages: [`../${TARBALL}`] } }));
   expect(findOwnCommand(root)).toBe(`npx ../${TARBALL}`);
+  await writeFile(tempPath('package.json'), JSON.stringify({ _npx: { packages: [`git+file://${inHome('clone')}`] } }));
+  expect(findOwnCommand(root)).toBe(readGitCommand('npx', 'clone').join(' '));
 });
 
-type Source = [name: string, getSpec: () => string];
+/** Returns the place in which the user has this major version of npm. */
+async function withNpm(major: number, name: string): Promise<Place> {
+  const prefix = inHome(`npm-${major}`);
+  if (!existsSync(prefix)) await run(['npm', 'install', '--prefix', prefix, `npm@${major}`]);
+  return { ...(await makeEmptyFolder(`${name}, npm ${major}`)), env: { PATH: `${prefix}/node_modules/.bin:${environment.PATH}` } };
+}
+
+/** Returns the manual's command for a Git URL that begins with these words. */
+function readGitCommand(words: string, folder: string): string[] {
+  const [, command] = new RegExp(`\`(${words} [^\`]*git\\+URL)\``).exec(readFileSync(path.join(ROOT, 'docs/install.md'), 'utf8'))!;
+  return command!.split(' ').map((word) => word.replace('URL', `file://${inHome(folder)}`));
+}
+
+it.each([11, 12])("npm %d takes a Git URL in each of the manual's commands", INSTALL, async (major) => {
+  // The program itself takes minutes to build, so only the nightly run does that.
+  const repository = await makeEmptyFolder(`small-${major}`);
+  await writeFile(path.join(repository.cwd!, 'package.json'), JSON.stringify({ name: 'small', version: '1.0.0', bin: 'small.js' }));
+  await writeFile(path.join(repository.cwd!, 'small.js'), '#!/usr/bin/env node\nconsole.log("it runs");');
+  await run(['sh', '-c', COMMIT], repository);
+  const place = await withNpm(major, 'small');
+  expect(await run(['npm', '--version'], place)).toMatch(new RegExp(`^${major}\\.`));
+  expect(await run(readGitCommand('npm pack', `small-${major}`), place)).toContain('small-1.0.0.tgz');
+  expect(await run(readGitCommand('npx', `small-${major}`), place)).toContain('it runs');
+  await run(readGitCommand('npm install', `small-${major}`), place);
+  expect(existsSync(path.join(place.cwd!, 'node_modules/.bin/small'))).toBe(true);
+});
+
+type Source = [name: string, getCommand: (words: string) => string[]];
 const SOURCES = moreAtNight<Source>(
   [],
   [
-    ['a tarball', () => `../${TARBALL}`],
-    ['a Git URL', () => `git+file://${inHome('clone')}`],
+    ['a tarball', (words) => [...words.split(' '), `../${TARBALL}`]],
+    ['a Git URL', (words) => readGitCommand(words, 'clone')],
   ],
 );
 
-it.each(SOURCES)('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
-  const place = await makeEmptyFolder(`npx of ${name}`);
-  await expectStory(user, ['npx', '--yes', getSpec()], place.cwd!, environment);
-  expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
+it.each(SOURCES)('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getCommand) => {
+  const place = await withNpm(12, `npx of ${name}`);
+  await expectStory(user, getCommand('npx'), place.cwd!, { ...environment, ...place.env });
+  expect(await run([...getCommand('npx'), 'doctor', '--fast'], place, 2)).toContain(`see ${getCommand('npx').join(' ')} doctor --help`);
 });
 
-it.each(SOURCES)('npm install of %s gives the command', INSTALL, async (name, getSpec) => {
-  const place = await makeEmptyFolder(`project für Gäste of ${name}`);
-  await run(['npm', 'install', getSpec()], place);
+it.each(SOURCES)('npm install of %s gives the command', INSTALL, async (name, getCommand) => {
+  const place = await withNpm(12, `project für Gäste of ${name}`);
+  await run(getCommand('npm install'), place);
   await expectStory(user, ['npx', '--no', 'quorum-kiosk'], place.cwd!, environment);
   await expectPrograms(path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), 'npx quorum-kiosk', place);
 });

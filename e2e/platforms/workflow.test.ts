@@ -12,7 +12,7 @@ const FOLDER = path.join(ROOT, '.github', 'workflows');
 
 it('actionlint accepts the GitHub Actions workflows', (context) => {
   const actionlint = findTool(ACTIONLINT) ?? skipBecause(context, 'needs actionlint, which npm test -- platforms installs on Linux x64');
-  const result = spawnSync(actionlint, readdirSync(FOLDER), { cwd: FOLDER, encoding: 'utf8' });
+  const result = spawnSync(actionlint, ['-config-file', '../actionlint.yaml', ...readdirSync(FOLDER)], { cwd: FOLDER, encoding: 'utf8' });
   expect(result).toMatchObject({ status: 0, stdout: '', stderr: '' });
 });
 
@@ -20,6 +20,17 @@ it('the schedule runs every part of the nightly run', () => {
   const { stdout: help } = spawnSync(process.execPath, ['scripts/nightly.mjs', '--help'], { cwd: ROOT, encoding: 'utf8' });
   const [, scheduled] = /part: \[(.*)\]/.exec(readFileSync(path.join(FOLDER, 'nightly.yml'), 'utf8'))!;
   expect(scheduled!.split(', ')).toEqual(help.match(/(?<=^ {2})\S+/gm));
+});
+
+it('the parallel jobs run every group of .ci/run', () => {
+  const { stdout: help } = spawnSync(process.execPath, ['scripts/test.mjs', '--help'], { cwd: ROOT, encoding: 'utf8' });
+  const [, jobs] = /groups: \[(.*)\]/.exec(readFileSync(path.join(FOLDER, 'test.yml'), 'utf8'))!;
+  expect(jobs!.split(/,? /).sort()).toEqual(
+    /-- all +([^;]+);/
+      .exec(help)![1]!
+      .split(/, | and /)
+      .sort(),
+  );
 });
 
 it('the inline script of the test workflow runs without an error', () => {

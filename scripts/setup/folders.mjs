@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { errorCode, SetupError } from './report.mjs';
 
@@ -52,4 +53,14 @@ export function tryMakeFolder(folder) {
 export function makeUserFolder(folder, variable) {
   if (!tryMakeFolder(folder)) throw new SetupError(`${folder} can't be written: set ${variable} to a folder that you can write to.`);
   return folder;
+}
+
+/**
+ * On Windows, lets Chromium's sandbox read what will be put into a folder. Electron aborts if its folder inherits an entry for some
+ * AppContainer, but none for ALL APPLICATION PACKAGES (Electron issue 54382). The second group is that of the restricted packages. A failure
+ * is ignored, because some drives have no access lists.
+ * @param {string} folder
+ */
+export function openToSandbox(folder, platform = process.platform) {
+  if (platform === 'win32') spawnSync('icacls', [folder, '/grant', '*S-1-15-2-1:(OI)(CI)(RX)', '*S-1-15-2-2:(OI)(CI)(RX)']);
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { lockDemo, makeDemoSite } from '../start/demo.mjs';
-import { move } from './folders.mjs';
+import { move, openToSandbox } from './folders.mjs';
 import { ROOT } from './paths.mjs';
 import { SetupError } from './report.mjs';
 
@@ -38,4 +38,12 @@ it('no other script renames or downloads by itself', () => {
   const scripts = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.mjs'));
   const found = scripts.filter((file) => /\b(rename(Sync)?|fetch)\(|'node:https'/.test(readFileSync(path.join(folder, file), 'utf8')));
   expect(found.map((file) => path.basename(file)).sort()).toEqual(['folders.mjs', 'network.mjs']);
+});
+
+it.skipIf(process.platform === 'win32')("on Windows, the runtime's folder is opened to all application packages", () => {
+  mkdirSync(tempPath(), { recursive: true });
+  writeFileSync(tempPath('icacls'), `#!/bin/sh\nprintf '%s\\n' "$@" >> '${tempPath('calls')}'`, { mode: 0o755 });
+  vi.stubEnv('PATH', tempPath());
+  for (const platform of ['linux', 'win32'] as const) openToSandbox('C:\\my runtime', platform);
+  expect(readFileSync(tempPath('calls'), 'utf8')).toMatch(/^C:\\my runtime\n\/grant\n\*S-1-15-2-1:\(OI\)\(CI\)\(RX\)\n[^\n]+\n$/);
 });

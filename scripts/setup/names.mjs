@@ -16,7 +16,9 @@ export function findOwnCommand(root = ROOT) {
   try {
     // npx notes what it was asked to run. With the bare name, it would look for a package in the registry.
     const [spec] = readJson(path.join(root, '..', '..', 'package.json'))._npx.packages;
-    return `npx ${/\s/.test(spec) ? `"${spec}"` : spec}`;
+    // npm 12 refuses a Git URL without this option.
+    const option = /^git|\.git(#|$)/.test(spec) ? '--allow-git=all ' : '';
+    return `npx ${option}${/\s/.test(spec) ? `"${spec}"` : spec}`;
   } catch {
     return `npx ${NAME}`;
   }

@@ -20,7 +20,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { run } from './command.mjs';
-import { makeUserFolder, move, removeFolder, tryMakeFolder } from './folders.mjs';
+import { makeUserFolder, move, openToSandbox, removeFolder, tryMakeFolder } from './folders.mjs';
 import { withLock } from './lock.mjs';
 import { formatCommand } from './names.mjs';
 import { DirectDownloadError, fetchFile, hashNetworkSettings, STALL_TIMEOUT_MS, toDownloadError } from './network.mjs';
@@ -168,6 +168,7 @@ async function replaceRuntime(fill) {
   const [newFolder, oldFolder] = [`${DIST}.new`, `${DIST}.old`];
   for (const leftover of [newFolder, oldFolder]) removeFolder(leftover);
   mkdirSync(newFolder);
+  openToSandbox(newFolder);
   await fill(newFolder);
   const reason = whyNoStart(newFolder);
   if (reason !== null) throw new SetupError(`it does not start on this system (${reason}). It needs ${OLDEST_SYSTEM} or later`);

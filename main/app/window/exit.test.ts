@@ -50,3 +50,19 @@ it("a kiosk's thread that exits is a fatal error", async () => {
   const { worker } = await startProcess();
   expect(() => worker.emit('exit', 0)).toThrow('exited with status 0');
 });
+
+it.each([
+  ['is done', 0],
+  ['gets a signal', 130],
+  ['loses D-Bus', 1],
+])('a tool that %s ends with status %d', async (way, status) => {
+  vi.resetModules();
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const events: EventEmitter = (await import('./electron')).app.removeAllListeners();
+  const exit = vi.fn((code: number) => events.emit('quit', {}, code));
+  Object.assign(events, { exit });
+  void (await import('./exit')).exitAfterTool(() => (way === 'is done' ? Promise.resolve(0) : new Promise(() => {})));
+  if (way === 'gets a signal') events.emit('before-quit');
+  if (way === 'loses D-Bus') events.emit('quit', {}, 0);
+  await expect.poll(() => exit.mock.calls).toEqual([[status]]);
+});

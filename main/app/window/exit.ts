@@ -4,6 +4,9 @@ import { armShutdownWatchdog, flushLog, log } from '../kiosk/failStop';
 import { app } from './electron';
 import { isSupervised } from './setup/supervisor';
 
+/** The exit status of a tool that a signal has ended. A shell gives the same after Ctrl+C. */
+const INTERRUPTED_STATUS = 130;
+
 let kioskThread: Worker | undefined;
 let isExiting = false;
 let isStopRequested = false;
@@ -74,6 +77,19 @@ export function exitApp(status: number): void {
     kioskThread.removeAllListeners('exit');
     void kioskThread.terminate().then(() => app.exit(finalStatus));
   }
+}
+
+/** Runs a command-line tool, and ends with its status. Electron would report success whenever it quits by itself. */
+export async function exitAfterTool(run: () => Promise<number>): Promise<void> {
+  let isDone = false;
+  app.on('before-quit', () => exitApp(INTERRUPTED_STATUS));
+  // This is the only event when Electron loses D-Bus.
+  app.on('quit', (_event, status) => {
+    if (!isDone && status === 0) exitWithError('the program was ended before it was done: run it again');
+  });
+  const status = await run();
+  isDone = true;
+  exitApp(status);
 }
 
 /** Writes a message to stderr and exits with status 1. No dialog is shown, because an open dialog blocks even signal handling. */

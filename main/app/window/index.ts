@@ -5,7 +5,7 @@ import { isInstalled } from '../../io/site/remedies';
 import { installFailStop, log } from '../kiosk/failStop';
 import { findToolArguments } from './commandLine';
 import { app } from './electron';
-import { exitApp, exitWithError, registerKioskThread, watchQuitting } from './exit';
+import { exitAfterTool, exitApp, exitWithError, registerKioskThread, watchQuitting } from './exit';
 import { registerScheme, resolveBuildPath } from './protocol';
 import { disableChromiumNetwork } from './security';
 import { describeIgnoredFlags } from './setup/supervisor';
@@ -21,9 +21,6 @@ installFailStop(exitApp);
 
 /** The Chromium switches that turn off all or part of the page's sandbox. Setting ELECTRON_DISABLE_SANDBOX implies `no-sandbox`. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
-
-/** The exit status of a tool that a signal has ended. A shell gives the same after Ctrl+C. */
-const INTERRUPTED_STATUS = 130;
 
 /** Returns the app's own arguments. If the app is unpackaged, this skips everything up to and including the app's path. */
 function readAppArguments(): readonly string[] {
@@ -77,10 +74,7 @@ async function runCommandLineTool(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(appHomeFolder(), 'tools'));
   // On macOS, every automatic backup would show an icon.
   app.dock?.hide();
-  // Electron quits on a signal, and would then report success.
-  app.on('before-quit', () => exitApp(INTERRUPTED_STATUS));
-  const { runTool } = await import('../cli/tool');
-  exitApp(await runTool(argv));
+  await exitAfterTool(async () => (await import('../cli/tool')).runTool(argv));
 }
 
 const toolArgs = findToolArguments(readAppArguments());

@@ -1,7 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { KioskView } from '../../../../shared/api/service';
+import type { Spooler } from '../../../io/printing';
 import { makeSavedQueue } from '../../../io/printing/testing/queue';
-import { type PrintingDeps, setupPrinting } from './printing';
+import { createSystemDriver, type PrintingDeps, setupPrinting } from './printing';
 
 it('jobs that wait for a printer cost the kiosk no views, and follow it offline', async () => {
   const onlineView = { kiosk: { id: 1 }, kiosks: [], session: {}, connection: 'selling', reserve: null } as unknown as KioskView;
@@ -27,4 +28,15 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
 
   for (const [listener] of subscribe.mock.calls) listener({ ...onlineView, connection: 'cut_off' });
   await expect.poll(() => queue.view().jobs.map(({ reason }) => reason)).toEqual(tickets.map(() => 'no_majority'));
+});
+
+it("on Windows, the tests' CUPS server hides the machine's printers", async () => {
+  const windowsSpooler = {} as Spooler;
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  const findSpooler = (server: string | undefined) => {
+    vi.stubEnv('CUPS_SERVER', server);
+    return createSystemDriver(expect.unreachable, windowsSpooler).spooler;
+  };
+  expect(findSpooler(undefined)).toBe(windowsSpooler);
+  expect((await findSpooler('/nowhere').printers()) ?? []).toEqual([]);
 });

@@ -46,7 +46,8 @@ export function createPageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' |
 
 /** Returns the print driver for this platform. Windows prints HTML through Electron, and other systems print PDFs through CUPS. */
 export function createSystemDriver(renderPdf: DocumentRenderer, windowsSpooler: Spooler): Driver {
-  if (process.platform !== 'win32') return { spooler: new CupsSpooler(), render: renderPdf };
+  // The tests name a server that is not there, so that their tickets are PDF files on every system.
+  if (process.platform !== 'win32' || process.env.CUPS_SERVER) return { spooler: new CupsSpooler(), render: renderPdf };
   return { spooler: windowsSpooler, render: async (pages, size) => new TextEncoder().encode(buildPagesHtml(pages, size)) };
 }
 

@@ -2,7 +2,7 @@ import type { WebContents, WebContentsPrintOptions } from 'electron';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { withTimeout } from '../../../lib/timeout';
 import { buildPagesHtml } from './pageHtml';
-import { SystemSpooler } from './systemSpooler';
+import { findWindowsDefaultPrinter, SystemSpooler } from './systemSpooler';
 
 /** How the fake `print` behaves: it calls back with these arguments, throws this error, or never calls back. */
 type PrintBehaviour = readonly [boolean, string] | Error | 'hangs';
@@ -170,4 +170,18 @@ describe('printers of a system without CUPS', () => {
     await spooler.cancel();
     expect(await spooler.find()).toEqual(new Map());
   });
+});
+
+it.each([
+  ['EPSON TM-T20III Receipt', 'ESDPRT001', true],
+  ['Büro', '192.0.2.7', true],
+  ['Fax room printer', 'USB001', true],
+  ['Microsoft Print to PDF', 'PORTPROMPT:', false],
+  ['Generic / Text Only', 'FILE:', false],
+  ['OneNote (Desktop)', 'nul:', false],
+  ['OneNote for Windows 10', 'Microsoft.Office.OneNote_16001.14326.21146.0_x64__8wekyb3d8bbwe_microsoft.onenoteim_S-1-5-21-1', false],
+  ['Fax', 'SHRFAX:', false],
+  ['', '', false],
+])("Windows' default printer %s on port %s is chosen: %s", async (name, port, isChosen) => {
+  expect(await findWindowsDefaultPrinter(async () => `${name}\r\n${port}\r\n`)).toBe(isChosen ? name : null);
 });

@@ -21,6 +21,8 @@ const PREFLIGHT_ERRORS: ReadonlySet<string> = new Set([
   'Invalid deviceName provided',
   'No printers available on the network',
 ]);
+/** The ports of Print to PDF, the XPS writer, a fax and OneNote. Such a printer would open a dialog at each sale, also in kiosk mode. */
+const PAPERLESS_PORT = /^(PORTPROMPT|FILE|XPSPort|nul|SHRFAX):$|OneNote/i;
 
 /**
  * Prints through Electron on a system without CUPS, that is, on Windows. Electron can't report the state of a printer or a job, and can't
@@ -114,11 +116,13 @@ function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: strin
   return { name, label: displayName || name, isDefault: name === defaultPrinter, state: 'untold', detail: null };
 }
 
-/** Asks Windows for the name of the default printer, because Electron 36 and later don't report it. Returns null if it is unknown. */
-async function findWindowsDefaultPrinter(): Promise<string | null> {
-  const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
-  return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], LIST_TIMEOUT_MS).then(
-    (name) => name.trim() || null,
-    () => null,
-  );
+/**
+ * Asks Windows for the name of the default printer, because Electron 36 and later don't report it. Returns null if it is unknown, or if it
+ * puts nothing on paper.
+ */
+export async function findWindowsDefaultPrinter(run = runCommand): Promise<string | null> {
+  const query = '$p = Get-CimInstance Win32_Printer -Filter "Default = TRUE"; $p.Name; $p.PortName';
+  const args = ['-NoProfile', '-NonInteractive', '-Command', `[Console]::OutputEncoding = [Text.Encoding]::UTF8; ${query}`];
+  const [name = '', port = ''] = (await run('powershell.exe', args, LIST_TIMEOUT_MS).catch(() => '')).trim().split(/\r?\n/);
+  return name === '' || PAPERLESS_PORT.test(port) ? null : name;
 }
