@@ -8,7 +8,7 @@ import { valueOrSkip } from './harness/liveSite';
 import { Namespace } from './harness/namespace';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
-import { Terminal } from './harness/terminal';
+import { isNews, splitNews, Terminal } from './harness/terminal';
 
 const [CTRL_C, CTRL_D, CTRL_Z] = ['\x03', '\x04', '\x1a'];
 /** A line of a kiosk's log, or one that says what a change waits for. Whether they appear depends on the machine's speed. */
@@ -45,7 +45,7 @@ function readTranscript() {
 /** Removes what differs from run to run: who leads, in which slots and ballots the entries are, and the housekeeping between them. */
 function normalize(lines: readonly string[]): readonly string[] {
   return lines
-    .filter((line) => !INCIDENTAL.test(line) && !/housekeeping|is the leader from here on/.test(line))
+    .filter((line) => !INCIDENTAL.test(line) && !isNews(line) && !/housekeeping|is the leader from here on/.test(line))
     .map((line) => line.replace(/^\d+ +[\d.]+ +|(?<=(sale|from slot|, leader) )[\d-]+/g, '').replace(/ +/g, ' '));
 }
 
@@ -71,7 +71,14 @@ it('the transcript in the README is true, and so is what it says to try next', a
   for (const { kiosk, line, isStart, shown } of steps) {
     if (isStart) start(kiosk, line);
     else expect(await type(kiosk, line), line).toEqual(normalize(shown));
+    // Kiosk 1 runs throughout, so it tells all that happens to the others. Who wins an election differs from run to run.
+    for (const news of splitNews(shown).filter((text) => !text.endsWith('is the leader')))
+      await expect.poll(() => terminalOf(1).news).toContain(news);
   }
+  await expect.poll(() => terminalOf(1).news.slice(-2)).toEqual(['kiosk 4 is here', 'kiosk 4 is the leader']);
+  expect(terminalOf(1).news).toEqual(expect.arrayContaining(['kiosk 3 has gone', 'kiosk 3 is back']));
+  await type(1, 'status');
+  expect(terminalOf(1).lines.join('\n')).not.toMatch(/\{"|incarnation/);
 
   // The demo is on loopback, so no kiosk has opened the port of mDNS, which is 14E9 in hexadecimal.
   await namespace.run('! grep :14E9 /proc/net/udp');
@@ -100,7 +107,11 @@ it('the transcript in the README is true, and so is what it says to try next', a
   expect((await demo.waitForConvergence([...running])).state.events[0]).toMatchObject({ remaining: 94 });
   for (const kiosk of running) expect((await demo.status(kiosk)).incidents).toBeUndefined();
 
+  // The news leaves alone what is being typed.
+  terminalOf(2).type('buy 1');
   for (const kiosk of [3, 4, 5]) await type(kiosk, 'exit');
+  await expect.poll(() => terminalOf(2).news.slice(-2)).toEqual(['kiosk 5 has gone', 'too few are left for a majority']);
+  await expect.poll(() => terminalOf(2).lines.at(-1)).toBe('kiosk 2> buy 1');
   await expect.poll(() => demo.status(1)).toMatchObject({ connected: [2] });
   expect((await type(1, 'buy 1', false)).join(' ')).toMatch(
     /^nothing was sold: .*majority.* kiosks 3 4 5 .* npm run kiosk -- 3 --headless$/,

@@ -23,12 +23,12 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
   const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${id}`] : [];
   // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
   /** @type {typeof import('../main/app/cli/prompt')} */
-  const { print, printError, runKioskPrompt } = loadBuilt('prompt');
+  const { announceReady, print, printError, runKioskPrompt, writeLogLine } = loadBuilt('prompt');
   const child = spawn(command, [...tileArgs, ...REPORTER_ARGS, ...electronArgs, END_OF_SWITCHES, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: windowEnvironment(null),
   });
-  forwardErrors(child, printError);
+  forwardErrors(child, writeLogLine);
   // A kiosk that joins a site waits for other people.
   const { opened, failed } = watchStart(child, { name: 'The kiosk', onLine: print, mayWait: isJoining });
   let isStopping = false;
@@ -44,7 +44,7 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
       printError(`The kiosk is not open: it ${outcome}\nIf its window is at fault, try --headless.`);
   });
   void opened.then((ready) => {
-    print(`ready ${JSON.stringify(ready)}`);
+    announceReady(ready);
     return runKioskPrompt(ready.kiosk, paths, () => child.kill('SIGKILL'));
   });
   const [[code, signal]] = await Promise.all([closed, reported]);

@@ -5,6 +5,14 @@ import { type Command, ROOT, TestProcess } from './process';
 const SHELL_PROMPT = '$ ';
 const PROMPT_PATTERN = /^(\$|kiosk \d+>) $/;
 
+export function isNews(line: string): boolean {
+  return line.startsWith('* ');
+}
+
+export function splitNews(lines: readonly string[]): readonly string[] {
+  return lines.filter(isNews).flatMap((line) => line.slice(2).split('; '));
+}
+
 /** An interactive shell in a pseudo-terminal, in the checkout. It needs `script` from util-linux. */
 export class Terminal {
   private readonly process: TestProcess;
@@ -16,8 +24,18 @@ export class Terminal {
     this.process = new TestProcess([...wrapper, 'script', '--quiet', '--flush', '--command', shell, '/dev/null'], options);
   }
 
-  /** What has been shown so far. Of a line that was drawn again, only the last version counts. */
+  /** What has been shown so far, without the news, which may come at any time. */
   get lines(): readonly string[] {
+    return this.allLines.filter((line) => !isNews(line));
+  }
+
+  /** What a kiosk's own prompt has told of the other kiosks, one piece at a time, such as "kiosk 3 has gone". */
+  get news(): readonly string[] {
+    return splitNews(this.allLines);
+  }
+
+  /** Of a line that was drawn again, only the last version counts. */
+  private get allLines(): readonly string[] {
     // biome-ignore lint/suspicious/noControlCharactersInRegex: a carriage return, or the control sequence for the first column
     return this.process.stdout.split(/\r*\n/).map((line) => stripVTControlCharacters(line.split(/\r|\x1b\[1G/).at(-1)!));
   }
@@ -37,6 +55,11 @@ export class Terminal {
     }
     await expect.poll(() => this.lines.slice(length).join('\n').split('\n').at(-1), { message: keys }).toMatch(PROMPT_PATTERN);
     return this.lines.slice(length, -1);
+  }
+
+  /** Types the beginning of a line. */
+  type(text: string): void {
+    this.process.write(text);
   }
 
   /** Closes the terminal, which hangs up everything that runs in it. */

@@ -15,12 +15,21 @@ export function escapeLines(text: string): string {
 
 /** Moves the cursor to the first column, and erases the screen from there on. */
 const ERASE_LINE = '\r\x1b[J';
+const CURSOR_UP = '\x1b[A';
+
+interface Prompt {
+  readonly output: NodeJS.WritableStream;
+  /** Draws the prompt and what has been typed. Like readline, it first moves the cursor up by `countRowsAbove`. */
+  readonly draw: () => void;
+  /** Returns how many rows of a wrapped line are above the cursor. */
+  readonly countRowsAbove: () => number;
+}
 
 /** The prompt that waits for input, if there is one. */
-let prompt: { readonly output: NodeJS.WritableStream; readonly draw: () => void } | null = null;
+let prompt: Prompt | null = null;
 
 /** Draws a prompt, and from now on again below whatever is written. Null says that there is no prompt any more. */
-export function setPrompt(next: typeof prompt): void {
+export function setPrompt(next: Prompt | null): void {
   prompt = next;
   prompt?.draw();
 }
@@ -38,11 +47,28 @@ export function setStatus(next: string | null): void {
 export function writeLines(stream: NodeJS.WritableStream, text: string): boolean {
   const shownStatus = status;
   setStatus(null);
-  prompt?.output.write(ERASE_LINE);
+  const rows = prompt?.countRowsAbove() ?? 0;
+  prompt?.output.write(CURSOR_UP.repeat(rows) + ERASE_LINE);
   const hasRoom = stream.write(`${escapeLines(text)}\n`);
+  if (rows > 0) prompt?.output.write('\n'.repeat(rows));
   prompt?.draw();
   setStatus(shownStatus);
   return hasRoom;
+}
+
+/** Leaves a kiosk's incarnation out of a text that goes to a terminal. Only programs and the log file have a use for it. */
+export function hideIncarnation(stream: { readonly isTTY?: boolean }, text: string): string {
+  return stream.isTTY ? text.replace(/, (incarnation [a-z0-9]+|as a new incarnation)\b/g, '') : text;
+}
+
+/** Says that a kiosk takes commands. A program waits for this line, and a person has the log's line that the kiosk runs. */
+export function announceReady(info: object): void {
+  if (!process.stdout.isTTY) writeLines(process.stdout, `ready ${JSON.stringify(info)}`);
+}
+
+/** Writes a line of a kiosk's log to standard error. */
+export function writeLogLine(line: string): void {
+  writeLines(process.stderr, hideIncarnation(process.stderr, line));
 }
 
 /** Gives the terminal its usual mode back, if a prompt is reading keys. Call it before this process kills itself. */

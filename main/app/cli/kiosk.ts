@@ -1,9 +1,10 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../../shared/ballot';
+import { announceReady } from '../../lib/terminal';
 import { LogFile } from '../../service/status/logFile';
 import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog, attachLogFile, FATAL_STATUS, flushLog, HEALING, installFailStop, log } from '../kiosk/failStop';
-import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
+import { FAILURE_STATUS, printError, UsageError, unwrap } from './command';
 import { addKioskOptions, findJoinedKiosk, type KioskOptions, resolveKioskOptions } from './kioskArguments';
 import { runKioskPrompt } from './prompt';
 
@@ -37,7 +38,7 @@ async function runHeadless(args: KioskArguments, options: KioskOptions): Promise
       isStopping = true;
       void kiosk.stop();
     });
-  print(`ready ${JSON.stringify(kiosk.readyInfo)}`);
+  announceReady(kiosk.readyInfo);
   void runKioskPrompt(args.kiosk, { ...options, headless: true }, () => process.kill(process.pid, 'SIGKILL'));
   let ending = await kiosk.stopped;
   for (let healCount = 1; ending === HEALING; healCount += 1) {

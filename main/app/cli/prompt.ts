@@ -6,7 +6,7 @@ import { isatty } from 'node:tty';
 import type { KioskId } from '../../../shared/ballot';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { splitCommand } from '../../../shared/terminal/keywords';
-import { Client } from '../../io/client/client';
+import { Client, type ClientOptions } from '../../io/client/client';
 import { isKioskRunning } from '../../io/client/connection';
 import { formatResponse } from '../../io/client/format';
 import { createLineScheduler } from '../../io/client/lineOrder';
@@ -14,13 +14,14 @@ import { locateKiosk, type Result } from '../../io/site/load';
 import { readLocalKiosks } from '../../io/site/localKiosks';
 import { isInstalled, quotePath, toolCommand } from '../../io/site/remedies';
 import { runCommand } from '../../lib/childProcess';
-import { setPrompt, writeLines } from '../../lib/terminal';
+import { announceReady, hideIncarnation, setPrompt, writeLines, writeLogLine } from '../../lib/terminal';
 import { print, printError } from './command';
+import { News } from './news';
 import type { PathOptions } from './options';
 
 /** The prompt, of the client and of a kiosk in a terminal. It is also a bundle of its own, for `scripts/run.mjs`. */
 
-export { print, printError };
+export { announceReady, print, printError, writeLogLine };
 
 /** The prompt stops reading input while this many commands are waiting for a response. */
 const IN_FLIGHT_MAX = 1_000;
@@ -41,7 +42,7 @@ export interface ClientFlags extends PathOptions {
 type Ending = 'end of input' | 'interrupt' | 'suspend' | 'exit' | 'stop';
 
 /** Creates a client that prints to this process's streams. It does not connect yet. */
-export async function createClient(kiosk: KioskId, flags: ClientFlags): Promise<Client> {
+export async function createClient(kiosk: KioskId, flags: ClientFlags, options?: Pick<ClientOptions, 'editText'>): Promise<Client> {
   const { data: _, ...peerFlags } = flags;
   return new Client({
     json: flags.json === true,
@@ -51,6 +52,7 @@ export async function createClient(kiosk: KioskId, flags: ClientFlags): Promise<
     isPeerRunning: (peer) => isRunningHere(peer, peerFlags),
     output: process.stdout,
     printProgress: printError,
+    ...options,
   });
 }
 
@@ -88,11 +90,20 @@ export async function runClientPrompt(client: Client, kiosk: KioskId, json: bool
  */
 export async function runKioskPrompt(kiosk: KioskId, flags: ClientFlags, kill: () => void): Promise<void> {
   if (!isatty(0) || !isatty(1)) return;
-  const client = await createClient(kiosk, flags);
+  const client = await createClient(kiosk, flags, { editText: (text) => hideIncarnation(process.stdout, text) });
+  const news = new News();
   await waitForForeground();
   print('Type help for the commands.');
   while (process.stdin.readable) {
-    switch (await readCommands(client, kiosk, { json: false, isOwn: true })) {
+    const following = new AbortController();
+    void news.follow(
+      () => client.readStatus(),
+      (line) => client.print(line),
+      following.signal,
+    );
+    const ending = await readCommands(client, kiosk, { json: false, isOwn: true });
+    following.abort();
+    switch (ending) {
       case 'suspend':
         await suspend();
         break;
@@ -131,7 +142,7 @@ async function readCommands(client: Client, kiosk: KioskId, { json, isOwn }: { j
     lines.close();
   };
   const showPrompt = () => {
-    if (isTerminal && isOpen) setPrompt({ output, draw: () => lines.prompt(true) });
+    if (isTerminal && isOpen) setPrompt({ output, draw: () => lines.prompt(true), countRowsAbove: () => lines.getCursorPos().rows });
   };
   /** Ends what is running. A request that was sent then prints its id, because it may still take effect. */
   const abandon = async () => {

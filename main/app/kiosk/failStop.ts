@@ -1,5 +1,5 @@
 import { killSelfAfter } from '../../lib/childProcess';
-import { escapeLines, writeLines } from '../../lib/terminal';
+import { escapeLines, writeLogLine } from '../../lib/terminal';
 import type { LogFile } from '../../service/status/logFile';
 import { KILL_AFTER_STOP_MS } from './timing';
 
@@ -29,7 +29,7 @@ export function attachLogFile(logFile: LogFile): void {
 
 export function log(line: string): void {
   const text = `${new Date().toISOString()} ${escapeLines(redactSecrets(line))}`;
-  writeLines(process.stderr, text);
+  writeLogLine(text);
   if (file === null) earlyLines.push(text);
   else file.write(text);
 }

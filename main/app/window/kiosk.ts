@@ -7,7 +7,7 @@ import { appError } from '../../../shared/i18n/messages';
 import type { Spooler } from '../../io/printing';
 import type { Installation } from '../../io/site/installation';
 import { isInstalled } from '../../io/site/remedies';
-import { writeLines } from '../../lib/terminal';
+import { announceReady } from '../../lib/terminal';
 import { LogFile } from '../../service/status/logFile';
 import { findJoinedKiosk, parseKioskArguments, withUsage } from '../cli/kioskArguments';
 import type { KioskArguments } from '../kiosk';
@@ -199,7 +199,7 @@ export async function startKioskInWorker(
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
   if (installation !== null) keepDisplayAwake();
   watchSuspendAndResume(() => void kiosk.onSuspendOrResume());
-  writeLines(process.stdout, `ready ${JSON.stringify(readyInfo)}`);
+  announceReady(readyInfo);
 }
 
 function chooseWindowMode(installation: Installation | null): WindowMode {

@@ -7,6 +7,7 @@ import { getExitStatus, type Refusal, type Response } from '../../../shared/api/
 import type { KioskId } from '../../../shared/ballot';
 import { changesState } from '../../../shared/commands';
 import type { ShowRequest } from '../../../shared/commands/site/show';
+import type { StatusResponse } from '../../../shared/commands/site/status';
 import type { TraceRequest } from '../../../shared/commands/site/trace';
 import { NO_SITE, type SiteFormat } from '../../../shared/i18n/formatters';
 import { splitCommand } from '../../../shared/terminal/keywords';
@@ -41,6 +42,8 @@ export interface ClientOptions {
   readonly isPeerRunning: (kiosk: KioskId) => Promise<boolean>;
   readonly output: Writable;
   readonly printProgress: (text: string) => void;
+  /** Changes the text of a response before it is printed. */
+  readonly editText?: (text: string) => string;
 }
 
 /** The commands whose `import` reads a file, which the client does itself. */
@@ -132,6 +135,12 @@ export class Client {
   private async execute(request: Request): Promise<Response> {
     const openResult = await this.connect();
     return openResult.ok ? openResult.value.execute(request) : createClientRefusal(request, 'unreachable', openResult.message);
+  }
+
+  /** Asks for the kiosk's status, and prints nothing. Resolves with null if the kiosk does not answer. */
+  async readStatus(): Promise<StatusResponse | null> {
+    const response = await this.execute({ op: 'status' });
+    return response.ok && response.op === 'status' ? response : null;
   }
 
   /** Polls the status until the signal, and prints every change, including when the kiosk stops or restarts. */
@@ -262,7 +271,8 @@ export class Client {
   private printResponse(line: number, response: Response, from: Connection | null = null, json = this.options.json): Promise<void> {
     this.status = Math.max(this.status, getExitStatus(response));
     if (json) return this.print(formatJson(line, response));
-    const text = formatResponse(response, from?.format ?? NO_SITE, from?.nameEvent);
+    const fullText = formatResponse(response, from?.format ?? NO_SITE, from?.nameEvent);
+    const text = this.options.editText?.(fullText) ?? fullText;
     const silentKiosks = response.ok ? undefined : response.silentKiosks;
     if (silentKiosks === undefined) return this.print(text);
     return this.outputQueue.run(async () => {
@@ -277,7 +287,8 @@ export class Client {
     });
   }
 
-  private print(text: string): Promise<void> {
+  /** Prints a text between two responses, never in the middle of one. */
+  print(text: string): Promise<void> {
     return this.outputQueue.run(() => this.write(text));
   }
 
