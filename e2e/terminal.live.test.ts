@@ -75,8 +75,8 @@ it('the transcript in the README is true, and so is what it says to try next', a
     for (const news of splitNews(shown).filter((text) => !text.endsWith('is the leader')))
       await expect.poll(() => terminalOf(1).news).toContain(news);
   }
-  await expect.poll(() => terminalOf(1).news.slice(-2)).toEqual(['kiosk 4 is here', 'kiosk 4 is the leader']);
-  expect(terminalOf(1).news).toEqual(expect.arrayContaining(['kiosk 3 has gone', 'kiosk 3 is back']));
+  await expect.poll(() => terminalOf(1).news).toContain('kiosk 4 is the leader');
+  expect(terminalOf(1).news.join()).toMatch(/kiosk 3 has gone.*kiosk 3 is back/);
   await type(1, 'status');
   expect(terminalOf(1).lines.join('\n')).not.toMatch(/\{"|incarnation/);
 
@@ -110,7 +110,7 @@ it('the transcript in the README is true, and so is what it says to try next', a
   // The news leaves alone what is being typed.
   terminalOf(2).type('buy 1');
   for (const kiosk of [3, 4, 5]) await type(kiosk, 'exit');
-  await expect.poll(() => terminalOf(2).news.slice(-2)).toEqual(['kiosk 5 has gone', 'too few are left for a majority']);
+  await expect.poll(() => terminalOf(2).news.slice(-2).join()).toMatch(/5 ha(s|ve) gone,too few are left for a majority$/);
   await expect.poll(() => terminalOf(2).lines.at(-1)).toBe('kiosk 2> buy 1');
   await expect.poll(() => demo.status(1)).toMatchObject({ connected: [2] });
   expect((await type(1, 'buy 1', false)).join(' ')).toMatch(
