@@ -24,19 +24,19 @@ const inUtc = (region: string) => ({ timeZone: 'UTC', region });
 
 /** What people there expect. Each row has an amount, a date field, and a ticket in English and in German. */
 const EXPECTED = `
-US USD | $1,234.50     | 02/03/2027, 7:45 PM   | Wed, Feb 3, 2027, 7:45 PM   | Mi., Feb. 3, 2027, 7:45 PM
-CA CAD | $1,234.50     | 2027-02-03, 7:45 p.m. | Wed, Feb 3, 2027, 7:45 p.m. | Mi., Feb. 3, 2027, 7:45 PM
-CA USD | US$1,234.50   | 2027-02-03, 7:45 p.m. | Wed, Feb 3, 2027, 7:45 p.m. | Mi., Feb. 3, 2027, 7:45 PM
+US USD | $1,234.50     | 02/03/2027, 7:45 PM   | Wed, Feb 3, 2027, 7:45 PM   | Mi., 3. Feb. 2027, 7:45 PM
+CA CAD | $1,234.50     | 2027-02-03, 7:45 p.m. | Wed, Feb 3, 2027, 7:45 p.m. | Mi., 3. Feb. 2027, 7:45 PM
+CA USD | US$1,234.50   | 2027-02-03, 7:45 p.m. | Wed, Feb 3, 2027, 7:45 p.m. | Mi., 3. Feb. 2027, 7:45 PM
 GB GBP | £1,234.50     | 03/02/2027, 19:45     | Wed, 3 Feb 2027, 19:45      | Mi., 3. Feb. 2027, 19:45
 AU AUD | $1,234.50     | 03/02/2027, 7:45 pm   | Wed, 3 Feb 2027, 7:45 pm    | Mi., 3. Feb. 2027, 7:45 PM
 DE EUR | 1.234,50 €    | 03.02.2027, 19:45     | Wed, 3 Feb 2027, 19:45      | Mi., 3. Feb. 2027, 19:45
 BR BRL | R$ 1.234,50   | 03/02/2027, 19:45     | Wed, 3 Feb 2027, 19:45      | Mi., 3. Feb. 2027, 19:45
 SE SEK | 1 234,50 kr   | 2027-02-03, 19:45     | Wed, 3 Feb 2027, 19:45      | Mi., 3. Feb. 2027, 19:45
 IS ISK | 123.450 kr    | 03.02.2027, 19:45     | Wed, 3 Feb 2027, 19:45      | Mi., 3. Feb. 2027, 19:45
-JP JPY | ¥123,450      | 2027/02/03, 19:45     | Wed, Feb 3, 2027, 19:45     | Mi., Feb. 3, 2027, 19:45
+JP JPY | ¥123,450      | 2027/02/03, 19:45     | Wed, Feb 3, 2027, 19:45     | Mi., 3. Feb. 2027, 19:45
 TH THB | ฿1,234.50     | 03/02/2027, 19:45     | Wed, 3 Feb 2027, 19:45      | Mi., 3. Feb. 2027, 19:45
 EG EGP | 1,234.50 E£   | 03/02/2027, 7:45 pm   | Wed, 3 Feb 2027, 7:45 pm    | Mi., 3. Feb. 2027, 7:45 PM
-ZZ GBP | £1,234.50     | 02/03/2027, 7:45 PM   | Wed, Feb 3, 2027, 7:45 PM   | Mi., Feb. 3, 2027, 7:45 PM`
+ZZ GBP | £1,234.50     | 02/03/2027, 7:45 PM   | Wed, Feb 3, 2027, 7:45 PM   | Mi., 3. Feb. 2027, 7:45 PM`
   .trim()
   .split('\n')
   .map((row) => row.split(/ +\| /));
@@ -48,15 +48,19 @@ it.each(EXPECTED)('writes as they do in %s', (settings, ...expected) => {
   expect([money, formatClockTime(AT, inUtc(region)), ...tickets]).toEqual(expected);
 });
 
+it('writes a German date in the German order at a site in the US', () => {
+  expect(formatDateTime(AT, 'fullDateAndTime', inUtc('US'), 'de')).toBe('Mittwoch, 3. Februar 2027 um 7:45 PM');
+});
+
 it('separates the cells of a CSV file as the region’s spreadsheets expect', () => {
   expect(['US', 'GB', 'MX', 'JP', 'DE', 'BR', 'CH'].map(getCsvSeparator).join('')).toBe(',,,,;;;');
 });
 
 describe('in every region', () => {
   const regions = sample(REGIONS, { quick: 8 });
-  const WORDS = { en: /^(wed(nesday)?|mar(ch)?|at|[ap]\.?m|utc)$/i, de: /^(Mi(ttwoch)?|Mär(z)?|um|Uhr|[AP]M|UTC)$/ };
+  const WORDS = { en: /^(wed(nesday)?|mar(ch)?|at|[ap]\.?m|utc)$/i, de: /^(Mi(ttwoch)?|Mär(z)?|um|[AP]M|UTC)$/ };
 
-  it('each style has the words of the language, and the order and the clock of the date field', () => {
+  it('each style has the words of the language and the clock of the date field, and in English its order', () => {
     const at = '2027-03-17T19:45:30Z';
     for (const region of regions) {
       const field = formatClockTime(at, inUtc(region));
@@ -67,8 +71,9 @@ describe('in every region', () => {
           const words = text.match(/[ap]\.m|[^\d ,.:]+/g) ?? [];
           expect(words.filter((word) => !WORDS[language].test(word)).join(), label).toBe('');
           if ('hour' in options) expect(text.includes('19'), label).toBe(field.includes('19'));
-          if ('day' in options && 'month' in options && !field.startsWith('2027'))
-            expect(text.indexOf('17') < text.search(/M[aä]r/), label).toBe(field.startsWith('17'));
+          if (!('day' in options && 'month' in options)) continue;
+          if (language === 'de') expect(text, label).toContain('17. Mär');
+          else if (!field.startsWith('2027')) expect(text.indexOf('17') < text.indexOf('Mar'), label).toBe(field.startsWith('17'));
         }
     }
   });

@@ -1,5 +1,5 @@
 // The one place that turns money, numbers and times into text for people, and reads what they type. The site's region decides the marks,
-// the order of day and month, and the clock. The language only supplies the words.
+// the order of a date in digits, and the clock. The language supplies the words, and the grammar of a date that has words.
 //
 // Intl is never asked for a pair such as de-GB. It lacks most pairs, and would silently answer for the language's home country.
 
@@ -295,22 +295,17 @@ export function formatDateTime(
 ): string {
   const fields = DATE_STYLES[style];
   const addsYear = 'month' in fields && !('year' in fields) && formatYear(at, timeZone) !== formatYear(now, timeZone);
-  const [pattern, words] = remember(`${style} ${addsYear} ${timeZone} ${region} ${language}`, () => {
+  const format = remember(`${style} ${addsYear} ${timeZone} ${region} ${language}`, () => {
     const { locale, isMonthFirst, hourCycle } = getConventions(region);
-    // A bare "19" does not look like a time.
-    const clock = 'hour' in fields && hourCycle === 'h23' ? ({ hour: '2-digit', minute: '2-digit' } as const) : {};
-    const options = { ...fields, ...(addsYear && YEAR), ...clock, hourCycle, timeZone };
-    const own = locale.split('-')[0] === language;
-    const wordsLocale = own ? locale : language === 'en' ? (isMonthFirst ? 'en-US' : 'en-GB') : language;
-    // German has no pattern with the month first, so its words are put into the American one.
-    return [isMonthFirst && !own ? 'en-US' : wordsLocale, wordsLocale].map((name) => getDateFormat(name, options));
+    // A bare "19" does not look like a time, and only English has a "7 PM": German would get "7 Uhr PM".
+    const needsMinutes = 'hour' in fields && (hourCycle === 'h23' || language !== 'en');
+    const clock = needsMinutes && ({ hour: hourCycle === 'h23' ? '2-digit' : 'numeric', minute: '2-digit' } as const);
+    // English is written with the month first or last, as the region has it. Any other language has one order of its own.
+    const english = isMonthFirst ? 'en-US' : 'en-GB';
+    const wordsLocale = locale.split('-')[0] === language ? locale : language === 'en' ? english : language;
+    return getDateFormat(wordsLocale, { ...fields, ...(addsYear && YEAR), ...clock, hourCycle, timeZone });
   });
-  const date = toDate(at);
-  const parts = pattern!.formatToParts(date);
-  const isWord = ({ value }: Intl.DateTimeFormatPart) => /\p{L}/u.test(value);
-  const translate = (part: Intl.DateTimeFormatPart) =>
-    (isWord(part) && words!.formatToParts(date).find((word) => word.type === part.type && isWord(word))) || part;
-  return joinParts(pattern === words ? parts : parts.map(translate)).replace(/\s/g, ' ');
+  return joinParts(format.formatToParts(toDate(at))).replace(/\s/g, ' ');
 }
 
 /** Keeps a line from breaking inside "7:00 PM", "Jan 3" or "3. Jan.". */

@@ -184,7 +184,7 @@ describe('a ticket', () => {
 
   it.each([
     ['de', 'DE', 'EUR', ['KOPIE 2', 'Sa., 28. Nov. 2026', '19:00', '12,00 €', 'VERKAUF']],
-    ['de', 'US', 'USD', ['KOPIE 2', 'Sa., Nov. 28, 2026', '7:00 PM', '$12.00']],
+    ['de', 'US', 'USD', ['KOPIE 2', 'Sa., 28. Nov. 2026', '7:00 PM', '$12.00']],
     ['en', 'GB', 'GBP', ['28 Nov 2026', '19:00', '£12.00']],
     ['en', 'CA', 'CAD', ['Nov 28, 2026', '7:00 p.m.', ' $12.00']],
   ] as const)('has the words of the language %s, and the formats of the region %s', async (language, region, currency, parts) => {
