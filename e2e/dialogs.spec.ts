@@ -1,4 +1,4 @@
-import { rename, writeFile } from 'node:fs/promises';
+import { mkdir, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { MINUTE_MS } from '../shared/constants';
@@ -146,18 +146,20 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
   await press(page, 'Export list');
   await expect(page.getByTestId('toast')).toContainText(/rows? saved as/);
   await checkLayout('exported');
-  await app.evaluate(({ shell }) => {
-    shell.openPath = async (file) => {
-      process.env.OPENED = file;
-      return '';
-    };
-  });
+  // This machine has no viewer.
+  const programs = test.info().outputPath('programs');
+  await mkdir(programs);
+  await writeFile(path.join(programs, 'xdg-open'), '#!/bin/sh\nexit 3\n', { mode: 0o755 });
+  await app.evaluate((_electron, folder) => {
+    process.env.PATH = `${folder}:${process.env.PATH}`;
+  }, programs);
   // The toast may have gone while the layout was checked.
   await expect(async () => {
     await press(page, 'Export list');
     await button(page, 'Open').click({ timeout: 10_000 });
   }).toPass();
-  await expect.poll(() => app.evaluate(() => process.env.OPENED)).toMatch(/exports.*\.csv$/);
+  await expect(page.getByTestId('toast')).toContainText(/could not be opened here; it is saved as .*exports.*\.csv$/);
+  await checkLayout('not-opened');
   await press(await selectSale(page), 'Refund');
   await checkLayout('void');
   await closeWith('Keep the sale');

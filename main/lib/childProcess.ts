@@ -117,8 +117,21 @@ export function killSelfAfter(limitMs: number, signal: 'ALRM' | 'KILL'): void {
   }
 }
 
-/** A bash script that closes the files which Chromium passes on, waits at most 15 s for process $0 to end, and runs its arguments. */
-const SUCCESSOR_SCRIPT = `for file in /proc/$$/fd/*; do fd=$(basename $file); ((fd > 2)) && exec {fd}>&-; done
+/** A line of bash that closes the files which Chromium passes on. A program that outlives this one would keep them open. */
+const CLOSE_FILES = 'for file in /proc/$$/fd/*; do fd=$(basename $file); ((fd > 2)) && exec {fd}>&-; done';
+
+/** Runs a command that may outlive this process, such as a viewer, and resolves with whether it has succeeded. It works on Linux only. */
+export function runDetached(command: readonly string[]): Promise<boolean> {
+  return new Promise((resolve) => {
+    spawn('/bin/bash', ['-c', `${CLOSE_FILES}; exec "$@"`, 'detached', ...command], { detached: true, stdio: 'ignore' })
+      .on('error', () => resolve(false))
+      .on('exit', (status) => resolve(status === 0))
+      .unref();
+  });
+}
+
+/** A bash script that waits at most 15 s for process $0 to end, and runs its arguments. */
+const SUCCESSOR_SCRIPT = `${CLOSE_FILES}
 while kill -0 $0 2>/dev/null && ((SECONDS < 15)); do sleep 0.1; done; exec "$@"`;
 
 /** Runs a command once this process has ended. It works on Linux only. */

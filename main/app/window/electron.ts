@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import type * as Electron from 'electron';
+import { runDetached } from '../../lib/childProcess';
 import { TimeoutError, withTimeout } from '../../lib/timeout';
 
 // Use `require`, which loads each of Electron's modules on first use. An `import` would load them all and add 20 ms to startup.
@@ -19,7 +20,10 @@ const OPEN_TIMEOUT_MS = 5_000;
  * reported at once, but some desktops do not report success until the viewer is closed.
  */
 export function openPath(file: string): Promise<string> {
-  return withTimeout(electron.shell.openPath(file), OPEN_TIMEOUT_MS, 'the viewer').catch((error: Error) =>
-    error instanceof TimeoutError ? '' : error.message,
-  );
+  // On Linux, Electron runs xdg-open too, but ignores its exit status, which alone says that there is no viewer.
+  const opening =
+    process.platform === 'linux'
+      ? runDetached(['xdg-open', file]).then((hasOpened) => (hasOpened ? '' : 'xdg-open has failed'))
+      : electron.shell.openPath(file);
+  return withTimeout(opening, OPEN_TIMEOUT_MS, 'the viewer').catch((error: Error) => (error instanceof TimeoutError ? '' : error.message));
 }

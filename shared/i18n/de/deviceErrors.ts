@@ -10,7 +10,7 @@ export const deviceErrors = {
   stick_unwritable: (name, code) =>
     `der USB-Stick ${name} lässt sich nicht beschreiben (${code}); den Schreibschutz prüfen, neu einstecken oder einen anderen verwenden`,
   export_crowded: (names, folder) => `nichts wurde gespeichert: in ${folder} gibt es ${names} Dateien dieses Namens; einige davon löschen`,
-  file_not_opened: (file) => `${file} lässt sich nicht öffnen; bitte im Dateimanager öffnen`,
+  file_not_opened: (file) => `die Datei lässt sich hier nicht öffnen; sie ist als ${file} gespeichert`,
   print_under_way: (sale) => `Tickets des Verkaufs ${sale} werden bereits gedruckt; bitte warten`,
   receipt_under_way: (sale) => `der Beleg des Verkaufs ${sale} wird bereits gedruckt; bitte warten`,
   report_under_way: () => 'dieser Bericht wird bereits gedruckt; bitte warten',

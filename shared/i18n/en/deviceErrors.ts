@@ -9,7 +9,7 @@ export const deviceErrors = {
   stick_full: (name: string) => `nothing was saved, because the USB stick ${name} is full; use another one`,
   stick_unwritable: (name: string, code: string) =>
     `the USB stick ${name} can't be written to (${code}); check its write protection, plug it in again, or use another one`,
-  file_not_opened: (file: string) => `${file} could not be opened; open it from the file manager`,
+  file_not_opened: (file: string) => `the file could not be opened here; it is saved as ${file}`,
   export_crowded: (names: number, folder: string) =>
     `nothing was exported: there are already ${names} files with that name in ${folder}; delete some`,
   print_under_way: (sale: string) => `tickets of sale ${formatId(sale)} are already being printed; wait for them`,
