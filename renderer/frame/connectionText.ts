@@ -37,7 +37,7 @@ export function describeConnection(view: KioskView): string {
   if (cause === 'stolen') return texts.stolen;
   if (view.role === 'removed') return texts.notMember;
   if (view.role === 'faulty') return isTooOld(view) ? texts.update : texts.seeMessage;
-  if (cause === 'problem') return texts.otherLog;
+  if (cause === 'problem') return showsProtocol(view) ? texts.otherLog : texts.seeMessage;
   if (view.connection === 'starting') return texts.connecting;
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   if (isOffline(view) && unreportedCount > 0) return messages.reserve.toReport(unreportedCount);

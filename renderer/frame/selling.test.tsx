@@ -458,7 +458,7 @@ describe('the result', () => {
     await open();
     await signIn(BEN);
     await tap(/^Guest/, sellButton());
-    expect(read('.field-hint')).toContain('in the log for good');
+    expect(read('.field-hint')).toContain('kept for good');
     await fill('Name of the guest', 'Kim');
     await tap('Continue');
     await respond(makeRefusal('not_permitted', { needs: 'clerks' }));

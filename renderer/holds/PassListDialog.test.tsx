@@ -76,7 +76,7 @@ it('shows the difference first, says that the names stay, and refunds only what 
   await open(LIST, IMPORTED);
   expect(textOf()).toContain('2 guests · 3 tickets');
   await tap('Continue');
-  for (const text of ['Rosa Guest of Mateo 2 tickets', 'Sam 1 instead of 2', 'Kim no longer listed · picked up', 'stay in the log'])
+  for (const text of ['Rosa Guest of Mateo 2 tickets', 'Sam 1 instead of 2', 'Kim no longer listed · picked up', 'kept for good'])
     expect(textOf()).toContain(text);
   expect(isDisabled(/^Lee/)).toBe(true);
   const list = { event: 'match', category: 'guest', passes: PASSES };
@@ -89,7 +89,7 @@ it('shows the difference first, says that the names stay, and refunds only what 
 it("takes one manager's PIN for the whole list, and says what it is for", async () => {
   await open(LIST, makeRefusal('pass-list', 'not_permitted', { needs: 'clerks' }), { approve: IMPORTED });
   await tap('Continue', 'Add 2 comps');
-  expect(textOf()).toContain('Pass list for Match: Add 2 comps.');
+  expect(textOf()).toContain('Pass list for Match Add 2 comps.');
   await fill('PIN', '4711');
   await tap(messages.approval.allow);
   expect(kiosk.calls('approve')).toMatchObject([{ request: { op: 'pass-list', passes: PASSES, refunds: [] }, approval: { pin: '4711' } }]);

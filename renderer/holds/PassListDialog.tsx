@@ -200,7 +200,7 @@ function ConfirmStep({ view, selection, sheetsLeftOut, preview, onBack, onClose 
         <ApprovalDialog
           request={request}
           requiredPermission={needs}
-          texts={{ ...messages.approval, text: `${texts.titleFor(eventName)}: ${change}. ${messages.approval.text}` }}
+          texts={{ ...messages.approval, text: `${change}. ${messages.approval.text}` }}
           onEnd={onEnd}
         />
       )}

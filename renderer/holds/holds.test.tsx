@@ -50,7 +50,7 @@ it('releases a hold, and restores it as it was', async () => {
 it('holds a valid quantity for the chosen event, until shortly before it starts', async () => {
   await open();
   await tap('New hold');
-  expect(texts('.field-hint').join()).toContain('in the log for good');
+  expect(texts('.field-hint').join()).toContain('kept for good');
   await fill('Name', ' Joe ');
   await fill('Event', 'cup');
   for (const quantity of ['0', '1.5', '9999', '5']) {

@@ -27,7 +27,7 @@ export const passList: Catalogue['passList'] = {
   used: (n) => `${n} benutzt, ohne Erstattung`,
   nothingNew: 'Nichts Neues',
   nothingNewHint: 'Alle Gäste in dieser Datei haben ihre Tickets.',
-  namesAreKept: 'Diese Namen bleiben für immer im Protokoll. Die Ehrenkarten liegen zur Abholung bereit.',
+  namesAreKept: 'Diese Namen bleiben für immer gespeichert. Die Ehrenkarten liegen zur Abholung bereit.',
   add: (n, shown) => `${shown} ${n === 1 ? 'Ehrenkarte' : 'Ehrenkarten'} anlegen`,
   refund: (shown) => `${shown} erstatten`,
   nothingTicked: 'Erstatten',

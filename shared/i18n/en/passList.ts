@@ -27,7 +27,7 @@ export const passList = {
   used: (n: number) => `${n} used, and not refunded`,
   nothingNew: 'Nothing is new',
   nothingNewHint: 'Every guest in this file has their tickets.',
-  namesAreKept: 'These names stay in the log for good. The comps wait at will-call.',
+  namesAreKept: 'These names are kept for good. The comps wait at will-call.',
   add: (n: number, shown: string) => `Add ${shown} ${n === 1 ? 'comp' : 'comps'}`,
   refund: (shown: string) => `Refund ${shown}`,
   nothingTicked: 'Refund',
