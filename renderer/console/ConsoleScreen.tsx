@@ -114,16 +114,15 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
 }
 
 function LinePinDialog({ line, requiredPermission, onSubmit, onClose }: PinPrompt) {
-  if (requiredPermission !== 'kiosks') {
-    const subject = <p className="approval-subject console-line">{line}</p>;
+  const subject = <p className="approval-subject console-line">{line}</p>;
+  if (requiredPermission !== 'kiosks')
     return <PinDialog requiredPermission={requiredPermission} subject={subject} onSubmit={onSubmit} onClose={onClose} />;
-  }
   // A change of the kiosks may wait for long, and the console says for what. So this dialog checks the PIN itself, and closes at once.
   const onEnd = (approval: Approval | null) => {
     if (approval !== null) void onSubmit(approval);
     onClose();
   };
-  return <ManagerPinDialog title={messages.approval.own.title} onEnd={onEnd} />;
+  return <ManagerPinDialog title={messages.approval.own.title} subject={subject} onEnd={onEnd} />;
 }
 
 /** Returns the words for tab completion, including the ids of this site's events, kiosks and clerks. */

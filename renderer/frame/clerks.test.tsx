@@ -31,7 +31,7 @@ it('the PIN is not typed into the search, even if the name was chosen already', 
 
 it('an approver is found in the same order', async () => {
   const onSubmit = vi.fn(async () => null);
-  await render(<PinDialog requiredPermission="sell" onSubmit={onSubmit} onClose={() => {}} />, { view });
+  await render(<PinDialog requiredPermission="sell" subject={null} onSubmit={onSubmit} onClose={() => {}} />, { view });
   await tap('Approved by Zoë');
   expect(listNames()).toEqual(RECENT_FIRST);
   await tap('Finn', ...'4711', 'Continue');

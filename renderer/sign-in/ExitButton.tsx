@@ -66,7 +66,7 @@ function ExitQuestion({ onEnd }: { onEnd: (response: Response | null) => void })
     onEnd(response);
     return null;
   };
-  return <PinDialog requiredPermission="kiosks" texts={{ ...texts, allow: texts.open }} onSubmit={submit} onClose={close} />;
+  return <PinDialog requiredPermission="kiosks" texts={{ ...texts, allow: texts.open }} subject={null} onSubmit={submit} onClose={close} />;
 }
 
 /** Tells the user that the kiosk is shutting down, or shows why the request failed. */

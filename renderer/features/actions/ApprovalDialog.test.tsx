@@ -54,6 +54,14 @@ it.each<[string, MutatingRequest]>([
     { op: 'buy', guest: 'Kim', items: ['child', 'guest'].map((category) => ({ event: 'match', category, n: 3 })) },
   ],
   ['Undo a check-in', { op: 'admit', action: 'undo', code: 'A' }],
+  ['Give kiosk 4 a vote', { op: 'add_kiosk', kiosk: 4 }],
+  ['Take the vote of kiosk 2', { op: 'change', change: 'remove', kiosk: 2 }],
+  ['Add a manager Kim', { op: 'clerk', action: { kind: 'add', target: 'kim', name: 'Kim', permissions: ['clerks'], pin: '4711' } }],
+  ['Add a clerk Kim', { op: 'clerk', action: { kind: 'add', target: 'kim', name: 'Kim', permissions: ['sell'], pin: '4711' } }],
+  ['Make a manager · Set a new PIN Ben', { op: 'clerk', action: { kind: 'change', target: BEN.id, permissions: ['clerks'], pin: '4711' } }],
+  ['Allow signing in again Old', { op: 'clerk', action: { kind: 'change', target: 'old', name: 'Old', active: true } }],
+  [`Cancel an event ${makeEvent().name}`, { op: 'event', action: { kind: 'cancel', event: 'match' } }],
+  ['Sell · 3 × Child $15.00', { op: 'buy', expects: 1_500, items: [{ event: 'match', category: 'child', n: 3 }] }],
 ])('tells the manager: %s', async (subject, request) => {
   await open(request);
   expect(texts('.approval-subject')).toEqual([subject]);

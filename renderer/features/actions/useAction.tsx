@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
 import { createStore } from 'zustand';
 import { type ActionView, DELAY_THRESHOLD_MS } from '../../../shared/api/actions';
-import type { MutatingRequest, PageRequest } from '../../../shared/api/requests';
+import type { MutatingRequest } from '../../../shared/api/requests';
 import type { Refusal, Response, Success } from '../../../shared/api/responses';
 import type { Approval, RequiredApproval } from '../../../shared/api/session';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
@@ -127,7 +127,7 @@ export function useAction(onDetach?: () => void): Action {
   const inFlightIds = useRef(new Map<string, string>()).current;
   const [error, setError] = useState<DisplayError | null>(null);
   const [approvalPrompt, setApprovalPrompt] = useState<{
-    request: PageRequest & { id: string };
+    request: MutatingRequest & { id: string };
     requiredPermission: RequiredApproval;
     why: LocalizedMessage | undefined;
     onEnd: (response: Response | null) => void;
