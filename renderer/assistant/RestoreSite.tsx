@@ -13,7 +13,7 @@ import { describeTypo } from '../ui/errors';
 import { Checkbox } from '../ui/fields';
 import { formatDateTime, formatMoney, formatNumber } from '../ui/format';
 import { List, ListRow } from '../ui/List';
-import { ShiftNotes } from '../ui/ShiftNotes';
+import { NoteList } from '../ui/NoteList';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { bindLastCall, type FlowProps, Step, type StepProps, useSteps } from './Step';
 
@@ -135,7 +135,7 @@ function VerifyBackupStep({ summary, onOpened, ...navigation }: VerifyBackupStep
     >
       <p>{texts.backupSummary(place || site, formatDateTime(at, 'dateAndTime', timeZone), formatNumber(sales))}</p>
       {summary.isDamaged && <p className="dialog-warning">{texts.damagedData}</p>}
-      <ShiftNotes notes={summary.shiftNotes} />
+      <NoteList notes={summary.shiftNotes ?? []} />
       <UncertainList summary={summary} />
       {later !== null && (
         <>

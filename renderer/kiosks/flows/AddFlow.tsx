@@ -13,13 +13,12 @@ import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
 import { StatusLine } from '../../ui/layout';
-import { ShiftNotes } from '../../ui/ShiftNotes';
+import { Bullets, NoteList } from '../../ui/NoteList';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, describeVoteWait, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
 import { FinishUpdateButton, useHandInChanges } from './HandInChanges';
-import { describeNews, describeRefundedTwice, describeSales, describeUncertain } from './handInText';
-import { UncertainAdvice } from './ImportButtons';
+import { describeRefundedTwice, describeSales, describeUncertain, listNews, listUncertainAdvice } from './handInText';
 import { RetireFlow } from './RetireFlow';
 import { ThirdVoteOffer, VoteQuestion } from './VoteChoice';
 
@@ -162,20 +161,20 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
   const [error, setError] = useState<DisplayError | null>(null);
   const [answered, setAnswered] = useState(false);
   const changes = useHandInChanges(asking?.changes);
-  const title = texts.startsOver(describeKiosk({ id: kiosk, name: name ?? `Kiosk ${kiosk}` }));
+  const who = describeKiosk({ id: kiosk, name: name ?? `Kiosk ${kiosk}` });
   if (asking === null || answered)
     return (
       <FlowDialog>
         <StatusLine>
-          <strong>{title}</strong>
+          <strong>{texts.startsOver(who)}</strong>
         </StatusLine>
         <p>{texts.keepOpen}</p>
       </FlowDialog>
     );
-  const { lost, leftBehind } = asking;
+  const { lost, leftBehind, offSale } = asking;
   const { currency } = view.site;
-  const news = describeNews(asking, currency);
-  const hasNews = news !== '' || asking.changes !== undefined;
+  const news = listNews(asking, currency);
+  const hasNews = news.length > 0 || asking.changes !== undefined;
   const answer = async (action: 'accept' | 'decline') => {
     setAnswered(true);
     const response = await send({ op: 'invite', action, ...(action === 'accept' && changes.choice) }, approval);
@@ -184,36 +183,38 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
   };
   return (
     <FlowDialog
+      title={texts.question}
       focusClose
       action={{ label: texts.accept, run: () => answer('accept') }}
       otherAnswer={<Button onClick={() => answer('decline')}>{texts.decline}</Button>}
       error={error}
     >
-      <StatusLine>
-        <strong>{title}</strong>
-      </StatusLine>
-      {news !== '' && (
+      <div>
         <p>
-          {texts.lacks} <strong>{news}</strong>
+          {texts.startsOver(who)}. {news.length > 0 && texts.lacks}
         </p>
-      )}
+        <Bullets items={news} />
+      </div>
       {changes.list}
-      {lost.sales > 0 && <Warning text={texts.lost(describeSales(lost, currency), lost.events.join(', '))} />}
-      {asking.offSale.length > 0 && (
-        <Warning text={texts.offSale(asking.offSale.map(({ event, n }) => `${n} × ${findName(view.events, event)}`).join(', '))} />
-      )}
-      {hasNews && (
+      <NoteList
+        notes={[
+          lost.sales > 0 && texts.lost(describeSales(lost, currency), lost.events.join(', ')),
+          offSale.length > 0 && texts.offSale(offSale.map(({ event, n }) => `${n} × ${findName(view.events, event)}`).join(', ')),
+          leftBehind.length > 0 && texts.leftBehind(leftBehind.join(', ')),
+          describeRefundedTwice(asking.refundedTwice, currency),
+          describeUncertain(asking.uncertain, currency),
+          ...(asking.reserveNotes ?? []),
+          ...(asking.shiftNotes ?? []),
+        ]}
+      />
+      {hasNews ? (
         <>
           <p>{texts.acceptText}</p>
           <p>{texts.declineText}</p>
         </>
+      ) : (
+        <p>{texts.acceptList}</p>
       )}
-      {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind.join(', '))} />}
-      <Warning text={describeRefundedTwice(asking.refundedTwice, currency)} />
-      <Warning text={describeUncertain(asking.uncertain, currency)} />
-      <ShiftNotes notes={asking.reserveNotes} />
-      <ShiftNotes notes={asking.shiftNotes} />
-      {!hasNews && <p>{texts.acceptList}</p>}
       {asking.awaitsUpdate && <FinishUpdateButton />}
     </FlowDialog>
   );
@@ -238,6 +239,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
   const voteWait = summary && describeVoteWait(view, summary);
   const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === startedOver?.kiosk && state === 'lost');
   const { lost, distrusted } = startedOver ?? {};
+  const { currency } = view.site;
   return (
     <FlowDialog isDone focusClose action={progress === null && old === undefined ? { label: add.another, run: onNewCode } : null}>
       {progress === null ? (
@@ -260,16 +262,20 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
           {handIn.wasKiosk(startedOver.kiosk)} {!(distrusted && startedOver.handIn === 'none') && handIn.outcomes[startedOver.handIn]}
         </p>
       )}
-      {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
-      {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
-      <Warning text={describeRefundedTwice(startedOver?.refundedTwice, view.site.currency)} />
-      <ShiftNotes notes={startedOver?.reserveNotes} />
-      <ShiftNotes notes={startedOver?.shiftNotes} />
-      <UncertainAdvice uncertain={startedOver?.uncertain} />
-      {startedOver?.isDamaged && <Warning text={handIn.damaged} />}
+      <NoteList
+        notes={[
+          lost && handIn.lost(describeSales(lost, currency), lost.events.join(', ')),
+          distrusted && handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, currency)),
+          describeRefundedTwice(startedOver?.refundedTwice, currency),
+          ...(startedOver?.reserveNotes ?? []),
+          ...(startedOver?.shiftNotes ?? []),
+          ...listUncertainAdvice(startedOver?.uncertain, currency),
+          startedOver?.isDamaged && handIn.damaged,
+          startedOver?.stranded && handIn.stranded(startedOver.stranded.join(', ')),
+          reserve && handIn.reserveLeft,
+        ]}
+      />
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
-      {startedOver?.stranded && <Warning text={handIn.stranded(startedOver.stranded.join(', '))} />}
-      {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />
       <div className="cluster">
         {reserve && <Button onClick={() => onFlowChange({ kind: 'writeOff', reserve: reserve.id })}>{writeOff.open}</Button>}

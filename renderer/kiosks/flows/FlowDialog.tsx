@@ -41,6 +41,8 @@ export function useFlow(): FlowState {
 }
 
 interface FlowDialogProps {
+  /** Replaces the flow's title, in a step that asks a question of its own. */
+  readonly title?: string;
   /** The step's main button. Without it, the dialog can only be closed. */
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean; readonly danger?: boolean } | null;
   /** Names the step if its main button's label changes within it. */
@@ -65,7 +67,7 @@ export function FlowDialog({ action = null, isDone = false, focusClose = false, 
   // The React key remounts the dialog for each step, so that `useTouchInput` ignores the second tap of a double tap.
   return (
     <>
-      <Dialog key={step} title={title} className="flow" onClose={() => onFlowChange(null)}>
+      <Dialog key={step} title={props.title ?? title} className="flow" onClose={() => onFlowChange(null)}>
         <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
         <ErrorLine error={error} />
         <DialogActions

@@ -2,17 +2,17 @@ import { type ReactNode, useState } from 'react';
 import type { FoundBackup } from '../../../shared/api/backups';
 import type { Response } from '../../../shared/api/responses';
 import type { ImportRequest } from '../../../shared/commands/handIn/import.format';
-import type { HandInChange, UncertainReport } from '../../../shared/commands/site/invite';
+import type { HandInChange } from '../../../shared/commands/site/invite';
 import { useDeviceRoute } from '../../api/queries';
 import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { ErrorText, refusalError } from '../../ui/errors';
 import { List, ListRow } from '../../ui/List';
-import { ShiftNotes } from '../../ui/ShiftNotes';
-import { Success, useFlow, Warning } from './FlowDialog';
+import { NoteList } from '../../ui/NoteList';
+import { Success, useFlow } from './FlowDialog';
 import { FinishUpdateButton, useHandInChanges } from './HandInChanges';
-import { describeRefundedTwice, describeUncertain } from './handInText';
+import { describeRefundedTwice, listUncertainAdvice } from './handInText';
 
 type ImportAnswer = Pick<ImportRequest, 'answer' | 'without' | 'with'>;
 
@@ -20,23 +20,14 @@ function needsCode(response: Response | null): boolean {
   return response?.ok === false && response.said?.code === 'import_needs_code';
 }
 
-/** Says what may have happened at another kiosk, and what to do for a customer who has paid. */
-export function UncertainAdvice({ uncertain }: { uncertain: UncertainReport | undefined }) {
-  return (
-    <>
-      <Warning text={describeUncertain(uncertain, useFlow().view.site.currency)} />
-      {Boolean(uncertain?.sales) && <p>{messages.flows.handIn.paid}</p>}
-    </>
-  );
-}
-
 /** Asks whether to enter what imported data have besides sales. */
 function ImportQuestion({ asking, onAnswer }: { asking: readonly HandInChange[]; onAnswer: (answer: ImportAnswer) => void }) {
   const { list, choice } = useHandInChanges(asking);
   const { busy } = useFlow().action;
-  const { accept, decline } = messages.flows.handIn;
+  const { question, accept, decline } = messages.flows.handIn;
   return (
     <>
+      <h3>{question}</h3>
       {list}
       <div className="cluster">
         <Button disabled={busy} onClick={() => onAnswer({ answer: 'accept', ...choice })}>
@@ -75,10 +66,14 @@ export function useImport(onImported: (report: ReactNode) => void) {
           </p>
         )}
         {response.asking && <ImportQuestion key={file} asking={response.asking} onAnswer={(given) => void run(file, code, given)} />}
-        <ShiftNotes notes={response.reserveNotes} />
-        <ShiftNotes notes={response.shiftNotes} />
+        <NoteList
+          notes={[
+            ...(response.reserveNotes ?? []),
+            ...(response.shiftNotes ?? []),
+            ...listUncertainAdvice(response.uncertain, view.site.currency),
+          ]}
+        />
         {response.ok && response.awaitsUpdate && <FinishUpdateButton />}
-        <UncertainAdvice uncertain={response.uncertain} />
         {sentences && <Success text={sentences.filter(Boolean).join(' ')} />}
       </div>,
     );

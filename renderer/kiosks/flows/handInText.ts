@@ -12,8 +12,8 @@ function listCounts(counts: HandInSummary['uncertain'], currency: string): (stri
   return [sales > 0 && describeSales(counts, currency), refunded > 0 && texts.refunded(refunded), used > 0 && texts.used(used)];
 }
 
-/** Lists what a hand-in has for certain. The text is empty if there is nothing. */
-export function describeNews(summary: HandInSummary, currency: string): string {
+/** Lists what a hand-in has for certain. */
+export function listNews(summary: HandInSummary, currency: string): string[] {
   const texts = messages.flows.handIn;
   const { sales, cents, lost, printed, exits, undone, shifts, stolen } = summary;
   return [
@@ -23,9 +23,7 @@ export function describeNews(summary: HandInSummary, currency: string): string {
     undone > 0 && texts.undone(undone),
     shifts.count > 0 && texts.shifts(shifts.count, formatMoney(shifts.cents, currency)),
     ...stolen.map(texts.stolen),
-  ]
-    .filter(Boolean)
-    .join(', ');
+  ].filter((text) => text !== false);
 }
 
 /** Says what may have happened, or returns null if there is nothing. */
@@ -34,6 +32,11 @@ export function describeUncertain(uncertain: UncertainReport | undefined, curren
   const texts = messages.flows.handIn;
   const numbers = uncertain?.numbers?.map(({ state, tickets }) => texts.numbers[state](tickets)) ?? [];
   return counts.length === 0 ? null : [texts.uncertain(counts.join(', ')), ...numbers].join(' ');
+}
+
+/** Says what may have happened at another kiosk, and what to do for a customer who has paid. */
+export function listUncertainAdvice(uncertain: UncertainReport | undefined, currency: string): (string | null)[] {
+  return [describeUncertain(uncertain, currency), uncertain?.sales ? messages.flows.handIn.paid : null];
 }
 
 /** Says how much was paid out twice, or returns null if nothing was. */

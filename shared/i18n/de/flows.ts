@@ -268,6 +268,7 @@ export const flows: Catalogue['flows'] = {
 
   handIn: {
     startsOver: (kiosk) => `${kiosk} fängt neu an`,
+    question: 'Übergabe annehmen?',
     keepOpen: 'Lassen Sie diesen Dialog offen.',
     lacks: 'Er übergibt, was diesem Standort fehlt:',
     sales: (n, total) => `${n === 1 ? '1 Verkauf' : `${n} Verkäufe`} über ${total}`,

@@ -261,6 +261,7 @@ export const flows = {
 
   handIn: {
     startsOver: (kiosk: string) => `${kiosk} is starting over`,
+    question: 'Accept what is handed in?',
     keepOpen: 'Keep this dialog open.',
     lacks: 'It hands in what this site lacks:',
     sales: (n: number, total: string) => `${n === 1 ? '1 sale' : `${n} sales`} for ${total}`,
