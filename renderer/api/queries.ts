@@ -18,7 +18,7 @@ import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { setClockOffset } from '../../shared/i18n/formatters';
-import { setRegion } from '../messages';
+import { setRegion, setSiteNames } from '../messages';
 import { useIsHidden } from '../ui/Kept';
 import { useSelect } from '../ui/select';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
@@ -113,6 +113,7 @@ onResult('view', (view) => {
   const previous = latestView.getState();
   if (previous !== null && sessionKey(previous) !== sessionKey(view))
     queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
+  setSiteNames({ events: view.events, clerks: view.session.clerks, packages: view.packages, lists: view.lists });
   setRegion(view.site.region);
   setClockOffset(view.clockOffMs);
   latestView.setState(view, true);

@@ -23,7 +23,7 @@ import { selectNotesToShow } from '../features/stock/notes';
 import { countLocalStock, countStockForToday, isGateConflict, isOffline, lacksReserve } from '../features/stock/offline';
 import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
-import { messages } from '../messages';
+import { messages, withNames } from '../messages';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
 import { isJoining, nameConnection, reachesMajority } from './connectionText';
@@ -130,7 +130,7 @@ export function listStateNotices(
 function splitMessage(message: LocalizedMessage, isManager: boolean): Pick<Notice, 'title' | 'text'> {
   const text = capitalize(messages.formatMessage(message));
   // A name such as "Cup: final" must not end the title.
-  const values = message.values.map((value) => (typeof value === 'string' ? value.replaceAll(' ', '_') : value));
+  const values = withNames(message).values.map((value) => (typeof value === 'string' ? value.replaceAll(' ', '_') : value));
   const endOfClause = new RegExp(messages.state.endOfClause);
   const end = endOfClause.exec(messages.formatMessage({ ...message, values }))?.index ?? text.length;
   return { title: text.slice(0, end), text: `${text.slice(end)}.${isManager ? '' : ` ${messages.state.tellManager}`}` };

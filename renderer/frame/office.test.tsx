@@ -199,7 +199,7 @@ it('an import of damaged data names what may have happened, and stays on offer w
 });
 
 const reserveNotes = [localized('lost_reserves'), localized('lost_reserve_to_keep', '6.1', 3, 'match', '35-44', '5.1', 44, 'highest')];
-const RESERVE_NOTE = /reserves that this site lacks.*Reserve 6-1 of kiosk 3: match 35-44; .* finish the update and import these data again/;
+const RESERVE_NOTE = /reserves that this site lacks.*Reserve 6-1 of kiosk 3: Match 35-44; .* finish the update and import these data again/;
 
 it('an import names missing reserves, and says what has become of the old shift, also if the data are damaged', async () => {
   const shiftNotes = [localized('late_shift_open', 3, 7)];
@@ -243,6 +243,7 @@ it('the question of a hand-in lists its changes, and sends those that the manage
     invitation: { state: 'starting_over', kiosk: 3, name: 'Gate', asking: { ...EMPTY_SUMMARY, changes } },
   });
   await tap(new RegExp(messages.flows.add.alwaysOn.title));
+  expect(textOf()).toContain('Accept what is handed in?');
   expect(textOf()).toMatch(/Untick what you want to leave out:.*Derby is called off.*Ann has a new PIN/);
   await tap('Derby is called off');
   await tap(messages.flows.handIn.accept);

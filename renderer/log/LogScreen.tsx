@@ -5,7 +5,6 @@ import type { LogEntryView } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import type { TraceTopic } from '../../shared/commands/site/trace';
 import type { EventState } from '../../shared/domain/events/events';
-import { CATALOGUES } from '../../shared/i18n';
 import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
 import { useView } from '../api/queries';
@@ -145,13 +144,15 @@ const eventNames = new WeakMap<EventState, ReturnType<typeof toEventNames>>();
 
 /** Returns what the texts need. It leaves out what sales and admissions change, so that they render no row or filter again. */
 function useSite() {
-  const names = useView(({ site, events, session }) => ({
+  const names = useView(({ site, events, packages, session }) => ({
     ...site,
+    packages,
     clerks: session.clerks,
     events: events.map((event) => eventNames.get(event) ?? eventNames.set(event, toEventNames(event)).get(event)!),
   }));
   const language = useLanguage();
-  return useMemo(() => ({ ...names, messages: CATALOGUES[language] }), [names, language]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `messages` changes with the language
+  return useMemo(() => ({ ...names, messages }), [names, language]);
 }
 
 /** Returns the rows that are in sight in `list`, each with its place. */

@@ -28,6 +28,11 @@ async function handIn(change: (log: TestLog) => unknown) {
 
 const until = '2040-01-01T00:00:00Z';
 const family = { id: 'family', name: 'Family', price: 3_000, tickets: [{ category: 'adult', n: 2 }] };
+/** The client keeps the ids. */
+const WITH_IDS: Readonly<Record<string, string>> = {
+  'Package Family created: $30.00': 'Package family created: name Family; $30.00',
+  'Clerk Bo added: no permissions': 'Clerk bo added: name Bo',
+};
 
 it.each<[string, string[], object | ((log: TestLog) => unknown)]>([
   ['Event Event gala cancelled', ['gala', 'kind:refunds', 'kind:setup'], { op: 'event', action: { kind: 'cancel', event: 'gala' } }],
@@ -43,9 +48,9 @@ it.each<[string, string[], object | ((log: TestLog) => unknown)]>([
     ['match', 'kind:sales'],
     { op: 'hold', action: { kind: 'make', event: 'match', n: 4, for: 'Taʻufo', until } },
   ],
-  ['Package family created: name Family; $30.00', ['kind:setup'], { op: 'package', action: { kind: 'create', ...family } }],
+  ['Package Family created: $30.00', ['kind:setup'], { op: 'package', action: { kind: 'create', ...family } }],
   [
-    'Clerk bo added: name Bo',
+    'Clerk Bo added: no permissions',
     ['kind:setup'],
     { op: 'clerk', action: { kind: 'add', target: 'bo', name: 'Bo', permissions: [], pin: PIN } },
   ],
@@ -65,7 +70,7 @@ it.each<[string, string[], object | ((log: TestLog) => unknown)]>([
       const found = entries.filter((entry) => matchesFilter(entry, { scope, search: text, guestSales: [] }, context));
       expect(found.map(({ commands }) => describeLoggedCommand(commands[0]!, context))).toEqual([expect.stringContaining(text)]);
     }
-  const shown = entered.map((entry) => formatLogEntry(entry, context)).find((line) => line.includes(text));
+  const shown = entered.map((entry) => formatLogEntry(entry, context)).find((line) => line.includes(WITH_IDS[text] ?? text));
   expect(shown).toContain('(handed in)');
 });
 

@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { categorySchema, describeIssue } from '../../shared/domain/site/site';
-import { appError, messageFields } from '../../shared/i18n/messages';
-import { messages } from '../messages';
+import { appError, localized, messageFields } from '../../shared/i18n/messages';
+import { NO_NAMES } from '../../shared/i18n/names';
+import { messages, setSiteNames } from '../messages';
 import { refusalError, toDisplayError } from './errors';
 
 it.each([
@@ -14,6 +15,17 @@ it.each([
   expect(error.issues.map(describeIssue)).toEqual([inConsole]);
   for (const failure of [error, appError('misunderstood', inConsole)])
     expect(toDisplayError(failure).format()).toBe(messages.common.invalidEntry);
+});
+
+it('shows names where the client shows ids', () => {
+  setSiteNames({ ...NO_NAMES, clerks: [{ id: 'maria-boss', name: 'Maria' }], events: [{ id: 'rain', name: 'UCSB v UCLA' }] });
+  onTestFinished(() => setSiteNames(NO_NAMES));
+  const refusal = messageFields('last_manager', 'maria-boss');
+  expect([refusalError(refusal).format(), refusal.message].map((text) => text.split(' ')[0])).toEqual(['Maria', 'maria-boss']);
+  const cancelled = localized('note_event_cancelled', '4.1', 'rain');
+  for (const message of [cancelled, localized('lost_perhaps', cancelled)])
+    expect(messages.formatMessage(message)).toContain('UCSB v UCLA was cancelled');
+  expect(messages.formatMessage(localized('game_exists', 'UCSB v UCLA', 'rain'))).not.toContain('rain');
 });
 
 it('shows a code only for a fault of the program or the machine', () => {

@@ -95,7 +95,7 @@ describe('the words for a command in the log', () => {
     [
       'en',
       { op: 'clerk', action: { kind: 'add', target: 'tom', name: 'Tom', permissions: [], newPin: false } },
-      'Clerk tom added: name Tom; no permissions',
+      'Clerk Tom added: no permissions',
     ],
     ['de', { op: 'shift', action: { kind: 'open', float: 10_000 } }, 'Schicht mit 100,00 € geöffnet'],
     ['de', { op: 'shift', action: { kind: 'out', shift: 1, cents: 5_000, reason: 'Tresor' } }, '50,00 € entnommen (Tresor)'],

@@ -36,6 +36,8 @@ export interface SiteContext extends SiteFormat {
   readonly events: readonly EventNames[];
   /** A package that is not listed is called by its id. */
   readonly packages?: readonly { readonly id: string; readonly name: string }[];
+  /** Set by the client, whose user types ids. It keeps those of clerks, packages and prices. */
+  readonly showsIds?: true;
 }
 
 type Op = CommandView['op'];
@@ -120,7 +122,7 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   package: { formatCommand: ({ action }, texts, site) => describePackageAction(action.action, texts, site) },
   clerk: {
     formatCommand: ({ action: { action }, byResetCode }, texts, site) =>
-      byResetCode ? texts.pinReset(action.target) : describeClerkAction(action, texts, site),
+      byResetCode ? texts.pinReset(findName(site.clerks, action.target)) : describeClerkAction(action, texts, site),
   },
   'reset-code': { formatCommand: (_command, texts) => texts.resetCode },
   update: { formatCommand: (command, texts) => joinParts(texts.update[command.step], command.package ?? false) },
@@ -439,6 +441,8 @@ function describeEventAction(action: EventAction, texts: Texts, site: SiteContex
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, site);
   const dateText = (time: string | null, allDay?: true) => (time === null ? null : formatLongDate(time, site, site.messages, allDay));
   const priceText = (name: string, price: number) => `${name} ${price === 0 ? site.messages.sell.free : formatMoney(price, site)}`;
+  const knownPrices = site.showsIds ? [] : (site.events.find(({ id }) => id === action.event)?.categories ?? []);
+  const priceName = (id: string) => findName(knownPrices, id);
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories
       .map(({ name, price, quota, checkId, comp }) => {
@@ -480,9 +484,9 @@ function describeEventAction(action: EventAction, texts: Texts, site: SiteContex
         reentry !== undefined && texts.reentry(reentry),
         keep !== undefined && texts.keep(keep),
         categoriesText(categories),
-        prices.map(({ category, price }) => priceText(category, price)).join(', '),
-        quotas.map(({ category, quota }) => `${category} ${texts.quota(quota)}`).join(', '),
-        idChecks !== undefined && texts.idChecks(idChecks.join(', ')),
+        prices.map(({ category, price }) => priceText(priceName(category), price)).join(', '),
+        quotas.map(({ category, quota }) => `${priceName(category)} ${texts.quota(quota)}`).join(', '),
+        idChecks !== undefined && texts.idChecks(idChecks.map(priceName).join(', ')),
       );
       return texts.eventChanged(event, details);
     }
@@ -490,16 +494,17 @@ function describeEventAction(action: EventAction, texts: Texts, site: SiteContex
 }
 
 function describePackageAction(action: PackageAction, texts: Texts, site: SiteContext): string {
-  if (action.kind === 'withdraw') return texts.packageWithdrawn(action.id);
+  if (action.kind === 'withdraw') return texts.packageWithdrawn(findName(site.packages ?? [], action.id));
   const { kind, id, name, price, tickets = [], events } = action;
   const { packages, sell, openSales } = site.messages;
+  const title = kind === 'create' && !site.showsIds ? name : undefined;
   const details = joinParts(
-    name !== undefined && texts.name(name),
+    name !== undefined && title === undefined && texts.name(name),
     price !== undefined && formatMoney(price, site),
     tickets.length > 0 && openSales.what(tickets.map(({ category, n, name }) => sell.order(n, name ?? category))),
     events ? events.map((event) => eventName(event, site)).join(', ') : (kind === 'create' || events === null) && packages.forAnyEvent,
   );
-  return (kind === 'create' ? texts.packageCreated : texts.packageChanged)(id, details);
+  return (kind === 'create' ? texts.packageCreated : texts.packageChanged)(title ?? findName(site.packages ?? [], id), details);
 }
 
 function describeClerkAction(
@@ -507,14 +512,15 @@ function describeClerkAction(
   texts: Texts,
   site: SiteContext,
 ): string {
+  const title = kind === 'add' && !site.showsIds ? name : undefined;
   const details = joinParts(
-    name !== undefined && texts.name(name),
+    name !== undefined && title === undefined && texts.name(name),
     permissions !== undefined &&
       texts.permissions(permissions.map((permission) => site.messages.clerks.permissions[permission]).join(', ')),
     newPin && texts.newPin,
     active !== undefined && texts.active(active),
   );
-  return kind === 'add' ? texts.clerkAdded(target, details) : texts.clerkChanged(target, details);
+  return (kind === 'add' ? texts.clerkAdded : texts.clerkChanged)(title ?? findName(site.clerks, target), details);
 }
 
 function describeShiftAction(action: ShiftAction, texts: Texts, site: SiteContext): string {

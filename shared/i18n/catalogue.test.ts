@@ -7,9 +7,13 @@ import { PERMISSIONS } from '../constants';
 import { listAlternatives } from '../testing/patterns';
 import { withSlashes } from '../testing/platform';
 import { CATALOGUES } from '.';
+import { checkErrors } from './en/checkErrors';
+import { gateErrors } from './en/gateErrors';
 import { handInErrors } from './en/handInErrors';
+import { saleErrors } from './en/saleErrors';
 import { LANGUAGES } from './languages';
 import { localized, MESSAGE_CODES, type MessageCode, toEnglish } from './messages';
+import { ID_VALUES } from './names';
 
 type Leaf = string | ((...values: never[]) => string);
 
@@ -119,8 +123,8 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
     for (const [message, fragments] of [
       [localized('note_admitted_twice', 7, 'Gala', '4.1', 2, evening, 3, later), ['7', 'Gala', '4-1', '2 um 19:05:00', '3 um 20:05:00']],
       [localized('note_admitted_invalid', 7, 'Gala', '4.1', 2, evening), ['7', 'Gala', '4-1', 'Kiosk 2', '19:05:00']],
-      [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
-      [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
+      [localized('unknown_event', 'opera', ['match', 'gala'], 3), []],
+      [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match']],
       [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
       [localized('not_enough_but_lent', 'Gala', 4, [2, 3], 10), ['Gala', '4', '2, 3', '10']],
       [localized('unable', 'sold', notSelling, 2), ['1', '3']],
@@ -245,6 +249,20 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
     expect(texts.filter((text) => commandPattern.test(text))).toEqual([]);
     expect(toEnglish(writeOffNeeded)).toMatch(commandPattern);
   });
+});
+
+it('lists the values of messages that are ids, so that the window can name them', () => {
+  /** These get names from the kiosk, as do the lines of a hand-in's lists. */
+  const withNames = `below_sold event_imported group_too_small guests_other_date holds_lost holds_short list_event_past list_has_event
+    list_in_use list_lacks_event list_places_lent list_places_short not_inside package_event_past package_not_for_event package_price_missing
+    passes_choose_price passes_no_price passes_no_seats reserve_full reserve_quotas revalidated trivial_old_pin used_before`.split(/\s+/);
+  const unlisted = Object.entries(CATALOGUES.en.errors).flatMap(([code, text]) => {
+    if (withNames.includes(code) || (code.startsWith('lost_') && !(code in ID_VALUES))) return [];
+    const [, parameters = ''] = /\(([^)]*)\)/.exec(String(text)) ?? [];
+    const isUnlisted = (name: string, position: number) => /^(events?|clerk)$/.test(name) && !ID_VALUES[code as MessageCode]?.[position];
+    return parameters.split(/,\s*/).some(isUnlisted) ? code : [];
+  });
+  expect(unlisted).toEqual([]);
 });
 
 /** Finds a count of 1 with a plural, or after "all". One word may stand between them, as in "1 Child tickets". */
@@ -427,9 +445,14 @@ describe('main', () => {
 
 describe.each(LANGUAGES)('the texts for a clerk in %s', (language) => {
   const SECTIONS =
-    /^(sell|cart|comps|payment|result|holds|reserve|sales|refunds|voiding|replacing|gate|print|shift|signIn|clerkMenu|approval|actions|openSales|state)\./;
+    /^(common|pinReset|passList|checks|sell|cart|comps|payment|result|holds|reserve|sales|refunds|voiding|replacing|gate|print|shift|signIn|clerkMenu|approval|actions|openSales|state)\./;
   const PROTOCOL_WORDS =
-    /\b(majority|quorum(?! kiosk)|leader|leads|members?|ballot|slot|votes?|commit\w*|log)\b|mehrheit|hauptkiosk|mitglied|stimmberechtigt/i;
+    /\b(majority|quorum(?! kiosk)|leader|leads|members?|ballot|slot|votes?|commit\w*|log)\b|mehrheit|hauptkiosk|mitglied|stimmberechtigt|protokoll\b/i;
+  /** The refusals that a clerk meets at the counter and at the gate. */
+  const CODES = [
+    ...Object.keys({ ...saleErrors, ...gateErrors, ...checkErrors }),
+    ...['no_reserve_here', 'sold_and_unsure', 'cancelling', 'not_committed', 'outcome_forgotten', 'passes_need_majority'],
+  ];
 
   it('show no sale, hold or reserve as a decimal', () => {
     const catalogue = CATALOGUES[language];
@@ -453,7 +476,7 @@ describe.each(LANGUAGES)('the texts for a clerk in %s', (language) => {
   it('use no word of the protocol', () => {
     const catalogue = CATALOGUES[language];
     const texts = [...flattenTexts(catalogue)]
-      .filter(([key]) => SECTIONS.test(key) && !STRUCTURED_KEYS.has(key))
+      .filter(([key]) => (SECTIONS.test(key) || CODES.includes(key.replace(/^errors\./, ''))) && !STRUCTURED_KEYS.has(key))
       .map(([, text]) => render(text));
     const causes = (['no_majority', 'electing'] as const).map((kind) => catalogue.notSelling({ kind, reached: 1, members: 3 }, 1));
     expect([...texts, ...causes].filter((text) => PROTOCOL_WORDS.test(text))).toEqual([]);

@@ -189,7 +189,7 @@ function describeEntry(entry: LogEntryView, site: Site, brevity: Brevity): reado
     case 'batch':
       if (entry.commands.length === 0) return [['', messages.log.time]];
       return entry.commands.map((command) => {
-        const context = { ...site, clerks: [], messages };
+        const context = { ...site, clerks: [], messages, showsIds: true } as const;
         const describe = command.op === 'import' ? describeLoggedCommand : describeCommand;
         const [text = describe(command, context), success] = describeAsTyped(command, entry, brevity);
         const notes = `${command.result.duplicate ? ', a repeat without effect' : ''}${brevity === null ? ` [${command.requestId}]` : ''}`;

@@ -96,10 +96,6 @@ export function systemMessage(text: string): string {
   return `Meldung des Systems: „${text}“`;
 }
 
-function joinNames(names: readonly string[], more: number): string {
-  return more <= 0 ? names.join(', ') : `${names.join(', ')} und ${more} weitere`;
-}
-
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
   silent: { what: 'antwortet nicht', remedy: 'seine Verbindung prüfen oder ihn starten, falls er aus ist' },
   suspended: { what: 'stimmt nicht mehr mit ab', remedy: 'sein Bildschirm nennt den Grund und was zu tun ist' },
@@ -290,9 +286,8 @@ export const errors: Catalogue['errors'] = {
     `Verkauf ${sale} gehört zu ${event}, das der Standort verloren hat oder nie hatte; legen Sie die Veranstaltung an, und starten Sie dann den Kiosk neu, der verkauft hat, oder importieren Sie seine alten Daten`,
 
   no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
-  unknown_event: (event, knownIds, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${joinNames(knownIds, more)}`,
-  unknown_category: (event, category, knownIds, more) =>
-    `die Veranstaltung ${event} hat keinen Preis „${category}“; es gibt: ${joinNames(knownIds, more)}`,
+  unknown_event: (_id, _knownIds, _more) => 'diese Veranstaltung gibt es hier nicht; eine andere wählen',
+  unknown_category: (event, _id, _knownIds, _more) => `${event} hat diesen Preis nicht mehr; einen anderen wählen`,
   sold_out: (name) => `${name} ist ausverkauft; eine andere Veranstaltung wählen oder die Leitung um mehr Tickets bitten`,
   not_enough: (name, remaining, requested) => `nur noch ${remaining} für ${name} übrig, angefragt: ${requested}; die Anzahl verringern`,
   category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; einen anderen Preis wählen`,
@@ -361,9 +356,9 @@ export const errors: Catalogue['errors'] = {
   stolen_all_members: () => 'es bliebe kein Mitglied übrig; den Standort an einem Kiosk wiederherstellen, der noch in Ihrer Hand ist',
   clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
   first_is_manager: () => 'der erste Mitarbeiter muss zur Leitung gehören: die Berechtigung „Mitarbeiter verwalten“ vergeben',
-  clerk_name_taken: (name, clerk) => `als ${name} meldet sich schon ${clerk} an; den Namen zum Beispiel um eine Initiale ergänzen`,
+  clerk_name_taken: (name, _id) => `als ${name} meldet sich schon jemand an; den Namen zum Beispiel um eine Initiale ergänzen`,
   clerk_exists: (clerk) => `den Mitarbeiter ${clerk} gibt es schon; einen anderen Namen wählen oder den Mitarbeiter ändern`,
-  unknown_clerk: (clerk) => `den Mitarbeiter ${clerk} gibt es nicht; bitte anlegen`,
+  unknown_clerk: (_id) => 'diesen Mitarbeiter gibt es nicht; bitte anlegen',
   trivial_pin: () =>
     'diese PIN ist für die Leitung zu leicht zu erraten; Ziffern ohne Muster wählen, am besten sechs oder mehr: keine Wiederholungen, Folgen, Tastenreihen oder Jahreszahlen',
   trivial_old_pin: (clerk) =>
@@ -373,17 +368,16 @@ export const errors: Catalogue['errors'] = {
   reset_needs_manager: () => 'der Rücksetzcode setzt nur die PIN einer Person, die Mitarbeiter verwalten darf: einen anderen Namen wählen',
   last_manager: (clerk) => `nur ${clerk} gehört noch zur Leitung; zuerst einen weiteren Mitarbeiter dazu ernennen`,
   event_exists: (event) => `die Veranstaltung ${event} gibt es schon; einen anderen Namen wählen oder diese ändern`,
-  game_exists: (name, event) =>
-    `${name} gibt es mit diesem Beginn schon (${event}); diese Veranstaltung ändern oder Namen oder Beginn anders wählen`,
-  game_may_exist: (name, event) =>
-    `${name} gibt es schon (${event}), und keine Uhrzeit unterscheidet die beiden; jene Veranstaltung ändern oder für ein zweites Spiel noch einmal speichern`,
+  game_exists: (name, _id) => `${name} gibt es mit diesem Beginn schon; diese Veranstaltung ändern oder Namen oder Beginn anders wählen`,
+  game_may_exist: (name, _id) =>
+    `${name} gibt es schon, und keine Uhrzeit unterscheidet die beiden; jene Veranstaltung ändern oder für ein zweites Spiel noch einmal speichern`,
   cancelled_for_good: (name) =>
     `${name} ist endgültig abgesagt und bekommt keinen neuen Termin; wird doch gespielt, eine neue Veranstaltung anlegen`,
   name_blank: () => 'ein Name ist leer; der Veranstaltung und jedem ihrer Preise einen geben',
   price_name_twice: (name) => `zwei Preise heißen ${name}; jedem einen eigenen Namen geben`,
   event_imported: (event) => `dieser Kalendereintrag ist schon als ${event} importiert; bitte diese Veranstaltung ändern`,
   package_exists: (id) => `das Paket ${id} gibt es schon; einen anderen Namen wählen oder dieses ändern`,
-  unknown_package: (id) => `das Paket ${id} gibt es nicht, oder es wurde zurückgezogen; ein anderes wählen`,
+  unknown_package: (_id) => 'dieses Paket wird nicht mehr angeboten; ein anderes wählen',
   package_fits_no_event: (name) => `keine Veranstaltung hat alle Preise von „${name}“; Preise einer Veranstaltung wählen, ohne Ehrenkarten`,
   package_price_missing: (name, price, event) =>
     `„${name}“ braucht den Preis ${price}, den es für ${event} nicht oder nur als Ehrenkarte gibt; das Paket oder die Veranstaltung ändern`,
@@ -392,7 +386,7 @@ export const errors: Catalogue['errors'] = {
   package_changed: (n, expected) =>
     `ein Paket hat sich geändert, daher hat die Bestellung jetzt ${formatTicketCount(n)}, nicht ${expected}; darauf hinweisen und erneut verkaufen`,
   package_needs_network: () => 'dieser Kiosk ist getrennt, und Pakete brauchen das Netzwerk; verkaufen Sie Einzeltickets oder warten Sie',
-  category_twice: (category) => `der Preis ${category} kommt zweimal vor; jeden nur einmal nennen`,
+  category_twice: (_id) => 'ein Preis kommt zweimal vor; jeden nur einmal nennen',
   below_sold: (minimum, event) =>
     `${formatTicketCount(minimum)} für ${event} ${minimum === 1 ? 'ist' : 'sind'} verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,
 
@@ -403,9 +397,9 @@ export const errors: Catalogue['errors'] = {
   unknown_yet: (id) =>
     `Ergebnis unklar: die Anfrage kann noch ausgeführt werden; an einem verbundenen Kiosk mit der Kennung ${id} wiederholen`,
   sold_and_unsure: (id) =>
-    `der Verkauf wurde gebucht, aber ohne Mehrheit ist unklar, ob er noch gilt; die Anfrage mit der Kennung ${id} wiederholen`,
-  cancelling: (id) =>
-    `der Abbruch von ${id} ist gespeichert; er gilt, sobald eine Mehrheit erreichbar ist. Bis dahin kann der Verkauf noch gebucht werden`,
+    `der Verkauf wurde gebucht, aber bis die anderen Kioske antworten, ist unklar, ob er noch gilt; die Anfrage mit der Kennung ${id} wiederholen`,
+  cancelling: (_id) =>
+    'der Abbruch ist gespeichert; er gilt, sobald die anderen Kioske antworten. Bis dahin kann der Verkauf noch gebucht werden',
   cancels_itself: () => 'eine Anfrage kann sich nicht selbst abbrechen; eine andere Kennung verwenden',
   sale_lost: (sale, number) =>
     `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht eingefroren, wird also vielleicht erneut verkauft; bitte die Leitung rufen: Sie importiert die alten Kioske; hilft das nicht, verkauft sie neu, ohne zu kassieren`,
@@ -450,14 +444,14 @@ export const errors: Catalogue['errors'] = {
   no_pin_to_check: () =>
     'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu anfangen oder den Standort wiederherstellen',
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
-  clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
+  clerk_gone: (_id) => 'diesen Mitarbeiter gibt es hier nicht mehr; die Leitung fragen',
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',
   pin_wait: (seconds) => `zu viele Fehlversuche; ${formatWait(seconds)} warten oder die Leitung um eine neue PIN bitten`,
   not_committed: (sale) => `es gibt keinen bestätigten Verkauf ${sale}; nur bestätigte Verkäufe lassen sich drucken`,
   no_permission: () => 'dafür fehlt die Berechtigung; die Leitung bitten, sich anzumelden',
   operator_only: () => 'das kann nur der Betreiber; die Kommandozeile verwenden',
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',
-  outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, im Protokoll nachzusehen',
+  outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, nachzusehen',
   actions_lost: () =>
     'die Liste offener Vorgänge ging verloren; keinen wiederholen, bevor die Leitung die letzten an diesem Kiosk im Protokoll geprüft hat',
   still_checking: () => 'das wurde nicht gesendet, weil ein früherer Versuch noch geprüft wurde; sein Ergebnis steht unter Meldungen',

@@ -74,12 +74,12 @@ export const fileErrors = {
   passes_guest_twice: (guest) => `${guest} steht zweimal auf der Liste, mit demselben Gastgeber; jeden Gast nur einmal nennen`,
   passes_no_price: (event) =>
     `${event} hat keinen kostenlosen Preis für Ehrenkarten; unter Veranstaltungen einen anlegen und Gast ankreuzen`,
-  passes_choose_price: (event, prices) => `die Liste für ${event} braucht einen Preis für Ehrenkarten; zur Wahl stehen: ${prices}`,
+  passes_choose_price: (event, _ids) => `die Liste für ${event} braucht einen Preis für Ehrenkarten; einen davon wählen`,
   passes_no_seats: (n, event, left) =>
     `diese Liste braucht noch ${pluralize(n, 'Ticket')}, aber ${event} hat nur ${left} frei; die Liste kürzen oder mehr Plätze eintragen`,
   passes_over_quota: (n, price, left) =>
     `diese Liste braucht noch ${pluralize(n, 'Ticket')}, aber der Preis ${price} hat nur ${left} frei; die Liste kürzen oder sein Kontingent erhöhen`,
-  passes_need_majority: () => 'die Liste braucht eine Verbindung zur Mehrheit der Kioske; erneut versuchen, wenn das Netz wieder da ist',
+  passes_need_majority: () => 'die Liste braucht eine Verbindung zu den anderen Kiosken; erneut versuchen, wenn das Netz wieder da ist',
   passes_connection_lost: () => 'die anderen Kioske haben nicht geantwortet; das Netz prüfen',
   passes_contended: () => 'jemand anderes ändert gerade die Tickets dieser Gäste; einen Moment warten',
   calendar_no_room: (room) =>

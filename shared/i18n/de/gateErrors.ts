@@ -71,7 +71,7 @@ export const gateErrors = {
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
   code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',
   code_of_other_log: () =>
-    'dieses Ticket lässt sich hier nicht prüfen, weil es ein Protokoll nennt, das diesem Kiosk fehlt; bitte die Leitung rufen: Sie importiert es; hilft das nicht, verkauft sie neu, ohne zu kassieren',
+    'dieses Ticket lässt sich hier nicht prüfen, weil diesem Kiosk die Daten seines Verkaufs fehlen; bitte die Leitung rufen: Sie importiert sie; hilft das nicht, verkauft sie neu, ohne zu kassieren',
   signer_unknown: (kiosk) =>
     `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
   signer_stolen: (kiosk) =>

@@ -53,16 +53,32 @@ export const errors: MessageFormatters = {
     if (kind === 'address') return `kiosk ${kiosk} can't have this address; compare it with the one that its own Kiosks screen shows`;
     return clientErrors.change_not_allowed(kind, kiosk);
   },
-  unknown_clerk: (clerk) => `there is no clerk ${clerk}; add that clerk under Clerks`,
+  unknown_clerk: (_id) => 'this clerk does not exist; add one under Clerks',
+  clerk_gone: (_id) => 'this clerk no longer exists; ask a manager',
+  clerk_name_taken: (name, _id) => `another clerk signs in as ${name} already; add an initial to the name, for example`,
+  clerk_exists: (clerk) => `the clerk ${clerk} already exists; choose another name, or change that one`,
+  event_exists: (event) => `the event ${event} already exists; choose another name, or change that one`,
+  package_exists: (name) => `the package ${name} already exists; choose another name, or change that one`,
+  unknown_event: (_id, _knownIds, _more) => 'this site has no such event; choose another',
+  unknown_category: (event, _id, _knownIds, _more) => `${event} no longer has this price; choose another`,
+  unknown_package: (_id) => 'this package is no longer offered; choose another',
+  category_twice: (_id) => 'a price appears twice; list each one once',
+  passes_choose_price: (event, _ids) => `a pass list for ${event} needs one of its prices for comps; choose one`,
+  game_exists: (name, _id) => `${name} is already there with this start; change that event, or give this one another name or start`,
+  code_of_other_log: () =>
+    "this ticket can't be checked here, because this kiosk lacks the data of its sale; call a manager to import them or, if that is done, to sell a new ticket for the old payment",
+  cancelling: (_id) => 'the cancellation is saved; it takes effect once the other kiosks answer. Until then it may still be sold',
+  not_committed: (sale) => `sale ${sale} is not confirmed; only confirmed sales can be printed`,
+  outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up',
   unable: (refusalPhrase, why, kiosk) =>
     `${REFUSAL_PHRASES[refusalPhrase]}: ${why === null ? 'the kiosks are reconnecting' : notSelling(why, kiosk)}`,
   majority_away: (kiosks) =>
     `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, recover the site under Kiosks`,
   unknown_yet: (id) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with the id ${id}`,
   sold_and_unsure: (id) =>
-    `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
-  game_may_exist: (name, event) =>
-    `${name} is already there (${event}), and no start time tells the two apart; change that event, or save again for a second game`,
+    `it was sold, but until the other kiosks answer it is unknown whether it was undone since; repeat the request with the id ${id}`,
+  game_may_exist: (name, _id) =>
+    `${name} is already there, and no start time tells the two apart; change that event, or save again for a second game`,
   no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
   recover_asks: () => 'nothing was changed, because an event lacks the count of tickets that may have been sold; enter one for each event',
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',
