@@ -6,7 +6,7 @@ import type { StatusResponse } from '../../../shared/commands/site/status';
 
 const POLL_MS = 250;
 
-export type SiteStatus = Pick<StatusResponse, 'kiosk' | 'members' | 'connected' | 'leader'>;
+export type SiteStatus = Pick<StatusResponse, 'kiosk' | 'members' | 'connected' | 'leader' | 'notSelling'>;
 
 /** Remembers what the person at a kiosk's terminal has been told. */
 export class News {
@@ -16,14 +16,14 @@ export class News {
   private leader: KioskId | null = null;
 
   /** Returns one line about what has changed since the last status, or null if nothing has. */
-  describe({ kiosk, members, connected, leader }: SiteStatus): string | null {
+  describe({ kiosk, members, connected, leader, notSelling }: SiteStatus): string | null {
     const gone = this.connected.filter((id) => !connected.includes(id));
     const come = connected.filter((id) => !this.connected.includes(id));
     const [back, fresh] = [true, false].map((isKnown) => come.filter((id) => this.everConnected.has(id) === isKnown));
     // The status's own `majority` also lapses while a busy machine is slow to vote, which is no news.
     const hasMajority = members.filter((id) => id === kiosk || connected.includes(id)).length > members.length / 2;
-    // An election is told by its result. Without a majority, the last leader leads nobody.
-    const nextLeader = hasMajority ? (leader ?? this.leader) : null;
+    // During an election, the status names a candidate. Without a majority, the last leader leads nobody.
+    const nextLeader = hasMajority ? ((notSelling === null ? leader : null) ?? this.leader) : null;
     const parts = [
       tellOf(gone, 'has gone', 'have gone'),
       tellOf(back!, 'is back', 'are back'),
