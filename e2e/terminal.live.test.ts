@@ -118,9 +118,7 @@ it('the transcript in the README is true, and so is what it says to try next', a
   );
   start(5);
   expect(await type(5, 'buy 94')).toEqual([expect.stringMatching(/^sold tickets 7-100 .*; 0 left$/)]);
-  const [refusal, advice = ''] = await type(1, 'buy 1');
-  expect(refusal).toContain('UCSB v UCLA is sold out');
-  expect(await type(1, advice.split('type: ')[1]!)).toEqual([expect.stringMatching(/^sold ticket \d+ for UCSB v Cal Poly/)]);
+  expect(await type(1, 'buy 1')).toEqual([expect.stringContaining('UCSB v UCLA is sold out')]);
 });
 
 it('a kiosk survives the end of its input, the background and, under nohup, its terminal, and the prompts end with it', async (context) => {

@@ -309,7 +309,7 @@ test(
     await fifthPage.getByRole('button', { name: 'Later' }).click();
 
     await demoButton(buyPage, 'Unplug').click();
-    await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
+    await expect(buyPage.getByTestId('majority-bar')).toContainText('1 of 5');
     await demoButton(buyPage, 'Buy').click();
     await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
     await expectUncovered(buyPage, 'a refusal in a half window');

@@ -83,7 +83,8 @@ function launch(id, site, devArgs, onLine) {
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: process.platform !== 'win32',
   });
-  forwardErrors(child, (line) => log(`[kiosk ${id}] ${line}`));
+  // A person has the welcome, and needs no line with the kiosk's incarnation.
+  forwardErrors(child, (line) => (process.stderr.isTTY && line.includes(' runs: version ')) || log(`[kiosk ${id}] ${line}`));
   return {
     id,
     child,
