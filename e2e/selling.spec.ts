@@ -14,6 +14,7 @@ import {
   putInCart,
   resize,
   resultPanel,
+  runInConsole,
   sell,
   sellAndDismiss,
 } from './helpers/clerk';
@@ -68,22 +69,32 @@ function holdRequests(app: ElectronApplication) {
   }, CALL_CHANNEL);
 }
 
-test("the leader's window is closed during sales: the others continue, and it catches up when reopened", async ({ cluster }) => {
+// CONTRIBUTING.md shows this test.
+test('buy, close the window, restart, show', onlyInElectron('it closes the window'), async ({ cluster }) => {
+  const { page } = await cluster.openSite(1);
+  await cluster.makeLeader(1);
+  expect(await sellAndDismiss(page, 3)).toBe('Tickets 1-3');
+  expect(await cluster.close(1)).toBe('SIGKILL');
+  await cluster.askUntilOk(2, { op: 'buy', items: [{ n: 2 }] });
+  const { page: restarted } = await cluster.open(1);
+  await cluster.waitUntilSelling(1);
+  await goToScreen(restarted, 'Console');
+  expect(await runInConsole(restarted, 'show')).toMatch(/95 of 100 left.*tickets 1-3.*tickets 4-5/s);
+});
+
+test('a window shows which kiosks have agreed, also when the leader crashes; the last ticket is sold once', async ({ cluster }) => {
   const { page } = await cluster.openSite(1, 2);
-  await cluster.makeLeader(2);
-  expect(await sellAndDismiss(cluster.page(2), 3)).toBe('Tickets 1-3');
+  await cluster.makeLeader(3);
   const dots = (agreement: string) => page.locator(`header .agreement [data-agreement=${agreement}]`);
   await expect(dots('has')).toHaveCount(3);
-  expect(await cluster.close(2)).toBe('SIGKILL');
-  expect(await sellAndDismiss(page, 2)).toBe('Tickets 4-5');
+  await cluster.kill(3);
+  expect(await sellAndDismiss(page, 2)).toBe('Tickets 1-2');
   await expect(dots('has')).toHaveCount(2);
   await expect(dots('away')).toHaveCount(1);
   const agreementBadge = resultPanel(page).locator('.agreement');
   await expect(agreementBadge).toHaveAccessibleName('Kiosks that agree: 2 of 3');
-  await cluster.open(2);
-  await cluster.waitUntilSelling(2);
+  await cluster.start(3);
   await expect(dots('has')).toHaveCount(3);
-  await expect(eventTile(cluster.page(2), 'match')).toContainText('95 of 100 left');
 
   await test.step('a kiosk that hangs is shown as away, but still counts as having agreed to the earlier sale', async () => {
     cluster.signal(3, 'SIGSTOP');
