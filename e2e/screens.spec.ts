@@ -91,7 +91,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('Escape');
 }
 
-/** Plays the other scenes that docs/clerks.md shows. They have their own tests, so only `npm run pictures` needs this. */
+/** Plays the other scenes that the manual shows. They have their own tests, so only `npm run pictures` needs this. */
 async function* visitScenes(page: Page, { events }: Venue, codes: readonly string[]): AsyncGenerator<string> {
   await goToScreen(page, 'Sell');
   await sell(page, 2);

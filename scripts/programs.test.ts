@@ -77,8 +77,8 @@ describe('every program has a help text', () => {
   });
 });
 
-it('the README and the page for clerks say that this is not a certified cash register', async () => {
-  for (const page of ['README.md', 'docs/clerks.md'])
+it('the README and the page on shifts say that this is not a certified cash register', async () => {
+  for (const page of ['README.md', 'docs/shifts.md'])
     expect((await readFile(path.join(ROOT, page), 'utf8')).replace(/\s+/g, ' '), page).toContain('This is not a certified cash register.');
 });
 

@@ -18,7 +18,7 @@ import type { Venue } from './venue';
 
 export const MANAGER = { name: 'Maria', pin: '4711' };
 
-/** Saves a picture for docs/install.md among the test's results. `npm run pictures` copies it from there. */
+/** Saves a picture for the manual among the test's results. `npm run pictures` copies it from there. */
 async function takePicture(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`install-${name}.png`), animations: 'disabled' });
 }

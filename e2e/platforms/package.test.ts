@@ -122,7 +122,7 @@ async function withNpm(major: number, name: string): Promise<Place> {
 
 /** Returns the manual's command for a Git URL that begins with these words. */
 function readGitCommand(words: string, folder: string): string[] {
-  const [, command] = new RegExp(`\`(${words} [^\`]*git\\+URL)\``).exec(readFileSync(path.join(ROOT, 'docs/install.md'), 'utf8'))!;
+  const [, command] = new RegExp(`\`(${words} [^\`]*git\\+URL)\``).exec(readFileSync(path.join(ROOT, 'docs/npm.md'), 'utf8'))!;
   return command!.split(' ').map((word) => word.replace('URL', `file://${inHome(folder)}`));
 }
 

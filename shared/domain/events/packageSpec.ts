@@ -12,7 +12,7 @@ const packageLineSchema = z.strictObject({
 });
 export type PackageLine = z.infer<typeof packageLineSchema>;
 
-/** A package: one price for several ordinary tickets. See docs/season.md. */
+/** A package: one price for several ordinary tickets. See docs/packages.md. */
 export const packageSchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().trim().min(1).max(PACKAGE_NAME_LENGTH_MAX),

@@ -664,7 +664,7 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     case 'connecting':
       return 'waiting for another kiosk to connect';
     case 'no_sales':
-      return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, restore them (manual for operators, "Restore")';
+      return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, restore them ("Restoring a site" in the manual)';
     case 'founding':
       return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
     case 'removed':
