@@ -144,7 +144,7 @@ export const guide: Catalogue['guide'] = {
       `Alle fünf haben wieder dasselbe Protokoll. Kiosk ${kiosk} kann durch einen Eintrag ausscheiden.\n„Stilllegen“ drücken.`,
     end: 'Jede Mehrheit hat weiter verkauft, und kein Ticket doppelt. Eine Saison bringt mehr Spiele, Vorverkauf und Abholung.\n„Saison ergänzen“ oder „Neu beginnen“ drücken.',
     endOfSeason:
-      'Die Saison ist im Verkauf. Ihr zweites Spiel hat einen Vorrat, den auch ein Kiosk ohne Netz verkauft.\nDas ausprobieren, ebenso Abholung und Einlass.',
+      'Die Saison ist im Verkauf. Ihr zweites Spiel hat einen Vorrat, den auch ein Kiosk ohne Netz verkauft.\nDas ausprobieren, ebenso Abholung und Eingang.',
     soldOut: 'Alle Tickets sind verkauft.\n„Neu beginnen“ drücken, für einen neuen Bestand.',
     gamesOver: 'Kein Spiel ist mehr im Verkauf.\n„Neu beginnen“ drücken, für ein neues.',
     tooFew: 'Dieser Schritt braucht fünf Kioske, doch einer ist stillgelegt.\n„Neu beginnen“ drücken.',
