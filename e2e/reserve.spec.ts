@@ -177,14 +177,13 @@ test('the screens say what an outage hides, and list the conflicts of an offline
   cable.cut();
 
   await test.step('a shift opens, an event without a reserve does not look sold out, and a report names what it lacks', async () => {
-    await expect(page.getByTestId('majority-bar')).toContainText('Cut off: no reserve for this event');
+    await expect(page.getByTestId('majority-bar')).toContainText('Cut off: 12 ');
     await goToScreen(page, 'Shift');
     await press(page, 'Open a shift');
     await typeAmount(page, 'Starting cash', FLOAT_CENTS);
     await press(page.getByRole('dialog'), 'Open');
     await goToScreen(page, 'Sell');
-    await expect(page.locator('.why')).toContainText('No reserve for the selected event');
-    await expect(page.getByTestId('result')).toContainText('This event can’t be sold here now');
+    await expect(page.getByTestId('result')).toContainText('No reserve here for Cup');
     await auditSizes('no reserve');
     const offlineSale = await sellAndPrint(page, cashOrder(1));
     await goToScreen(page, 'Reports');

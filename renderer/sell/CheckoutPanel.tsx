@@ -9,12 +9,12 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
 import { type Cart, countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
-import type { Checkout } from './checkout/state';
+import { type Checkout, showsCart } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { FittedText } from './FittedText';
 import { askForReference } from './OtherPayment';
 import { PaymentPanel } from './PaymentPanel';
-import { type DisabledReason, findCartWarning, findDisabledReason } from './sellCheck';
+import { type DisabledReason, describeDisabledReason, findCartWarning, findDisabledReason, findEventObstacle } from './sellCheck';
 import { changeDue, type Tender } from './tender';
 
 function findWarning({ view, events, draft: { cart } }: Checkout): string | null {
@@ -22,6 +22,13 @@ function findWarning({ view, events, draft: { cart } }: Checkout): string | null
     findCartWarning(view, cart, events) ??
     (cart.some((line) => listShortages(line, cart, events).length > 0) ? messages.sell.notEnough : null)
   );
+}
+
+/** Returns why Sell is disabled, unless the idle panel above it says so. */
+function describeWhy(reason: DisabledReason | null, state: Checkout): string | null {
+  const isAboutEvents = reason === 'no_event' || (reason !== null && reason === findEventObstacle(state)?.reason);
+  const isIdle = !showsCart(state) && state.sale.kind === 'idle';
+  return reason === null || (isAboutEvents && isIdle) ? null : describeDisabledReason(reason, state);
 }
 
 /** Returns the tap that lets a blocked cart be sold. Its button takes the place of the payment. */
@@ -48,11 +55,12 @@ const sell = ignoreDoubleTap(() => dispatch({ type: 'sell', id: newRequestId() }
 
 /** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
 export function CheckoutPanel() {
-  const { cart, tender, currency, disabledReason, warning, repricedCart } = useCheckout((state) => {
+  const { cart, tender, currency, disabledReason, warning, why, repricedCart } = useCheckout((state) => {
     const { draft, view, events } = state;
     const disabledReason = findDisabledReason(state);
     const warning = disabledReason === null ? findWarning(state) : null;
-    return { ...draft, currency: view.site.currency, disabledReason, warning, repricedCart: withCurrentPrices(draft.cart, events) };
+    const why = warning ?? describeWhy(disabledReason, state);
+    return { ...draft, currency: view.site.currency, disabledReason, warning, why, repricedCart: withCurrentPrices(draft.cart, events) };
   });
   const [isOpeningShift, setOpeningShift] = useState(false);
   const total = totalPrice(cart);
@@ -108,8 +116,7 @@ export function CheckoutPanel() {
         )}
         <p className="why flex-row" id="sell-why">
           {warning !== null && <TriangleAlert className="icon-small" />}
-          {disabledReason !== null && messages.sell.disabled[disabledReason]}
-          {warning}
+          {why !== null && <span className="clamp">{why}</span>}
           {disabledReason === null && warning === null && (change !== null || isRounded) && (
             <span className="checkout-change">
               {change === null

@@ -123,7 +123,7 @@ const DateBadge = memo(
 function describeStock({ event, offline, hasReserve }: EventTileProps, stock: StockLevel): string {
   const { remaining, capacity, cancelled, postponed } = event;
   if (cancelled) return messages.events.phases.cancelled;
-  if (postponed) return messages.sell.disabled.postponed;
+  if (postponed) return messages.sell.postponed;
   if (offline && stock === 'sold_out') return hasReserve ? messages.reserve.noneLeft : messages.reserve.none;
   if (offline && stock !== 'closed') return messages.reserve.left(formatNumber(remaining));
   switch (stock) {

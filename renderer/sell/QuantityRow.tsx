@@ -16,7 +16,7 @@ export function QuantityRow() {
   });
   return (
     <section className="quantity flex-column" aria-label={messages.sell.quantity}>
-      <h2 className="label truncate">{n === 0 ? messages.sell.noLine : messages.sell.quantityOf(name)}</h2>
+      <h2 className="label truncate">{n === 0 ? messages.sell.quantity : messages.sell.quantityOf(name)}</h2>
       <div className="keys">
         {QUANTITIES.map((quantity) => (
           <button

@@ -19,21 +19,22 @@ import { AgreementDots, listDots, showsProtocol } from '../features/cluster/Agre
 import { countTickets as countJobTickets, findPrintProgress } from '../features/print-jobs/printStage';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
 import { CancelDialog } from '../features/sold-tickets/CancelDialog';
-import { countLocalStock, isOffline } from '../features/stock/offline';
+import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
-import { capitalize, formatMoney } from '../ui/format';
+import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { memo } from '../ui/select';
 import { CheckIn } from './CheckIn';
 import { countTickets } from './cart';
-import { type Checkout, findAskedCard, findSelected, isEmpty } from './checkout/state';
+import { findAskedCard, isEmpty } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
+import { Idle, type IdleProps } from './Idle';
 import type { CompletedSale, Pending, SaleState, Sold } from './saleState';
 
-interface ResultPanelProps {
+interface ResultPanelProps extends IdleProps {
   readonly school: string;
   readonly onPrint: (sale: string) => void;
   readonly onCancel: (requestId: string) => void;
@@ -89,7 +90,7 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
   switch (state.kind) {
     case 'idle':
     case 'returned':
-      return <Idle />;
+      return <Idle onNavigate={props.onNavigate} />;
     case 'selling':
     case 'checking':
     case 'cancelling':
@@ -130,30 +131,6 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
       );
     }
   }
-}
-
-/** Returns what keeps the kiosk from selling, and what the clerk should do, or null if nothing does. */
-function describeOutage(state: Checkout): readonly [title: string, text: string] | null {
-  const { view } = state;
-  const { result, reserve, notSelling } = messages;
-  if (!isOffline(view)) return view.notSellingCause && [result.notNow, `${capitalize(notSelling(view.notSellingCause, view.kiosk.id))}.`];
-  if (countLocalStock(view) === 0) return [result.notNow, reserve.usedUpText];
-  return findSelected(state).event?.remaining === 0 ? [reserve.notThisEvent, reserve.notThisEventText] : null;
-}
-
-function Idle() {
-  const [outage, offline, hasRoom] = useCheckout(
-    (state) => [describeOutage(state), isOffline(state.view), state.cleared === null] as const,
-  );
-  const { result, reserve } = messages;
-  const [title, text] = outage ?? (offline ? [reserve.keepSelling, reserve.workingText] : [result.none, result.noneHint]);
-  return (
-    <>
-      {outage === null && hasRoom && <PitchIllustration />}
-      <h2>{title}</h2>
-      <p>{text}</p>
-    </>
-  );
 }
 
 /** A sale without an outcome, as the checkout or the outbox has it. */
@@ -200,11 +177,11 @@ function Waiting({ kind, sale, onCancel }: Pick<Pending & ResultPanelProps, 'kin
 
 const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; school: string; currency: string }) => {
   const events = useView((view) => sold.items.map(({ event: id }) => ({ id, name: findName(view.events, id) })));
-  const isLastHere = useCheckout((state) =>
-    isOffline(state.view)
-      ? state.events.some(({ id, remaining }) => remaining === 0 && sold.items.some(({ event }) => event === id))
-      : state.view.connection === 'cut_off',
-  );
+  const nextElsewhere = useCheckout(({ view, events }) => {
+    if (!isOffline(view)) return view.connection === 'cut_off' && messages.result.nextElsewhere;
+    const usedUp = events.filter(({ id, remaining }) => remaining === 0 && sold.items.some(({ event }) => event === id));
+    return usedUp.length > 0 && messages.result.nextElsewhereFor(usedUp.map(({ name }) => name).join(', '));
+  });
   const { change } = sold.payment;
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
   return (
@@ -222,7 +199,7 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
         )}
         {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
       </ResultHeading>
-      {isLastHere && <p className="result-next dialog-warning semibold">{messages.result.nextElsewhere}</p>}
+      {nextElsewhere && <p className="result-next dialog-warning semibold">{nextElsewhere}</p>}
       <ScrollRegion className="result-details flex-column">
         {sold.packages && <p className="bold">{messages.openSales.what(listPackageCounts(sold))}</p>}
         {sold.items.length === 1 ? (
@@ -332,17 +309,5 @@ function ResultHeading({ icon: Icon, title, children }: { icon: typeof Hourglass
       </h2>
       {children}
     </div>
-  );
-}
-
-/** A decorative drawing of a football pitch, shown while there is no sale to display. */
-function PitchIllustration() {
-  return (
-    <svg className="pitch-mark" viewBox="0 0 240 120" aria-hidden="true">
-      <rect x="3" y="3" width="234" height="114" rx="4" />
-      <path d="M120 3v114M3 30h34v60H3M237 30h-34v60h34M37 48a16 16 0 0 1 0 24M203 48a16 16 0 0 0 0 24" />
-      <circle cx="120" cy="60" r="26" />
-      <circle className="pitch-spot" cx="120" cy="60" r="3" />
-    </svg>
   );
 }

@@ -12,14 +12,14 @@ import { showsCart } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventList } from './EventList';
 import { useSchool } from './EventName';
+import type { IdleProps } from './Idle';
 import { PriceList } from './PriceList';
 import { QuantityRow } from './QuantityRow';
 import { Questions } from './Questions';
 import { ResultPanel } from './ResultPanel';
 import { UndoSale } from './UndoSale';
 
-interface SellScreenProps {
-  readonly onNavigate: (screen: 'events') => void;
+interface SellScreenProps extends IdleProps {
   readonly onPrint: (sale: string) => void;
 }
 
@@ -42,7 +42,7 @@ export const SellScreen = memo(({ onNavigate, onPrint }: SellScreenProps) => {
       <PriceList />
       <QuantityRow />
       <div className="counter flex-column">
-        <CartOrResult onPrint={onPrint} />
+        <CartOrResult onNavigate={onNavigate} onPrint={onPrint} />
         <CheckoutPanel />
       </div>
       <Questions />
@@ -69,7 +69,7 @@ function onKey(event: KeyboardEvent): void {
 }
 
 /** Shows the cart or the last sale. Cancelling that sale is an ordinary action, which goes on while the next cart is filled. */
-function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
+function CartOrResult(props: SellScreenProps) {
   const isCart = useCheckout(showsCart);
   const school = useSchool();
   const cancel = useAction();
@@ -79,7 +79,7 @@ function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
   };
   return (
     <>
-      {isCart ? <CartList school={school} /> : <ResultPanel school={school} onPrint={onPrint} onCancel={onCancel} />}
+      {isCart ? <CartList school={school} /> : <ResultPanel school={school} {...props} onCancel={onCancel} />}
       <UndoSale />
       {cancel.approval}
     </>

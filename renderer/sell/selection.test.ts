@@ -5,13 +5,13 @@ import { followCalendar, type Selection, selectForNextCustomer } from './selecti
 
 const NOW = Date.parse('2026-11-28T12:00:00Z');
 const inHours = (hours: number) => new Date(NOW + hours * HOUR_MS).toISOString();
-const game = (id: string, hours: number) => ({ id, starts: inHours(hours), open: true });
+const game = (id: string, hours: number) => ({ id, starts: inHours(hours), open: true, remaining: 1 });
 const [NOON, EVENING, NEXT_WEEK] = [game('noon', 1), game('evening', 5), game('next', 7 * 24)];
 const SEASON = [NOON, EVENING, NEXT_WEEK];
 const preselected = (event: string) => ({ event, isPreselected: true });
 
 describe('the selected event', () => {
-  it('is the first one on sale, or the one tapped for today, whatever is left of any', async () => {
+  it('is the first one on sale, or the one tapped for today, and a later one only while the first has nothing left', async () => {
     const stock = fc.array(fc.nat(1), { minLength: SEASON.length, maxLength: SEASON.length });
     const step = fc.tuple(fc.constantFrom('wait', 'sell', 'reload', ...SEASON.map(({ id }) => id)), stock);
     const property = fc.property(fc.array(step), (steps) => {
@@ -22,7 +22,7 @@ describe('the selected event', () => {
         if (action === 'reload') [selection, expected] = [null, NOON.id];
         else if (action === 'sell') {
           selection = selection && selectForNextCustomer(selection, events, NOW);
-          if (expected === NEXT_WEEK.id) expected = NOON.id;
+          if (expected === NEXT_WEEK.id && left[0]! > 0) expected = NOON.id;
         } else if (action !== 'wait') [selection, expected] = [{ event: action }, action];
         selection = followCalendar(selection, events, NOW);
         expect(selection?.event).toBe(expected);

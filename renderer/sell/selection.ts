@@ -1,7 +1,8 @@
-// Which event is selected on the Sell screen. That follows from the calendar and the clerk's taps alone, so these functions see no stock:
-// if the selection left a game that is sold out, or has no reserve here, the next "Adult, Sell" would sell another one.
+// Which event is selected on the Sell screen. That follows from the calendar and the clerk's taps. The stock never moves the selection: if
+// it left a game that is sold out, or has no reserve here, the next "Adult, Sell" would sell another one.
 
 import { DAY_MS } from '../../shared/constants';
+import type { EventState } from '../../shared/domain/events/events';
 import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stock/stock';
 
 /** After a sale, the selection returns to the default event if that event starts within this period. */
@@ -36,13 +37,18 @@ export function followCalendar(selection: Selection | null, events: readonly Cal
   return givesWay ? { event: first.id, isPreselected: true } : selection;
 }
 
-/** Returns the selection for the next customer, after a sale or after the cart was cleared. */
-export function selectForNextCustomer(selection: Selection, events: readonly CalendarEvent[], now: number): Selection {
+/** Returns the selection for the next customer, after a sale or a cleared cart. It does not return to a game of which nothing is left here. */
+export function selectForNextCustomer(
+  selection: Selection,
+  events: readonly (CalendarEvent & Pick<EventState, 'remaining'>)[],
+  now: number,
+): Selection {
   const [first, selected] = [findDefaultEvent(events, now), events.find(({ id }) => id === selection.event)];
   const [firstStart, start] = [Date.parse(first?.starts ?? ''), Date.parse(selected?.starts ?? '')];
   // An earlier game that has closed stays, so that the later one is not sold in its place.
   const isSameDay =
     selected !== undefined && (isOnSale(selected, now) || start <= firstStart) && Math.abs(start - firstStart) < SAME_DAY_MS;
-  const returns = first !== undefined && (first === selected || (firstStart <= now + PRESELECT_WINDOW_MS && !isSameDay));
+  const returns =
+    first !== undefined && (first === selected || (first.remaining > 0 && firstStart <= now + PRESELECT_WINDOW_MS && !isSameDay));
   return returns ? { event: first.id, isPreselected: true } : { ...selection, category: undefined };
 }

@@ -113,7 +113,7 @@ describe('Sell', () => {
     expect(checkOffline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
     expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('no_reserve');
     expect(checkOffline({ events: [{ ...demo, remaining: 0 }] })).toBe('none_here');
-    expect(checkOffline({ cart: [line(1, 'cup'), line(1)] })).toBe('line_not_here');
+    expect(checkOffline({ cart: [line(1, 'cup'), line(1)] })).toBe('no_reserve');
     expect(checkOffline({ hold: HOLD.id }, { holds: [HOLD] })).toBe('hold_offline');
     expect(checkOffline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
     expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');

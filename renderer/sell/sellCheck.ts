@@ -27,18 +27,27 @@ export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'not
   return isOffline(view) ? 'offline' : isStoppedByFork(view) ? 'faulty' : view.connection;
 }
 
+/** Why one of the events can't be sold. */
+export interface EventObstacle {
+  readonly event: EventState;
+  readonly reason:
+    | 'sold_out'
+    | 'closed'
+    | 'cancelled'
+    | 'postponed'
+    /** The kiosk is offline, and its reserve of tickets for the event is used up. */
+    | 'none_here'
+    /** The kiosk is offline, and has no reserve for the event. */
+    | 'no_reserve';
+}
+
 export type DisabledReason =
+  | EventObstacle['reason']
   | 'selling'
   | 'checking'
   /** The clerk has not yet seen that the last sale was refused. */
   | 'unseen'
   | Exclude<SellingStatus, 'selling' | 'offline'>
-  /** The kiosk is offline, and its reserve of tickets for the event is used up. */
-  | 'none_here'
-  /** The kiosk is offline, and has no reserve for the event. */
-  | 'no_reserve'
-  /** The kiosk is offline, and has no tickets for one of the events in the cart. */
-  | 'line_not_here'
   /** The kiosk is offline, and its reserve has fewer tickets than the cart needs. */
   | 'few_here'
   | 'hold_offline'
@@ -53,9 +62,6 @@ export type DisabledReason =
   | 'hold_ended'
   /** The cart has no tickets for the event of its hold. */
   | 'hold_unused'
-  | 'sold_out'
-  | 'closed'
-  | 'postponed'
   | 'not_for_sale'
   | 'no_event'
   /** A price has changed, and the clerk has to confirm the new total. */
@@ -71,7 +77,7 @@ export type DisabledReason =
 
 /** Reports whether a sale is refused only because this kiosk can't reach a majority. */
 export function needsOtherKiosks(reason: DisabledReason | null): boolean {
-  return reason !== null && ['waiting', 'cut_off', 'no_reserve', 'none_here', 'line_not_here', 'few_here'].includes(reason);
+  return reason !== null && ['waiting', 'cut_off', 'no_reserve', 'none_here', 'few_here'].includes(reason);
 }
 
 /**
@@ -103,14 +109,8 @@ export function findDisabledReason(state: Checkout): DisabledReason | null {
   if (offline && draft.pickUp !== undefined) return 'pick_up_offline';
   if (offline && cart.some((line) => line.package)) return 'package_offline';
   if (offline && 'reference' in tender && totalPrice(cart) > 0) return 'check_offline';
-  const cartEvents = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
-  for (const cartEvent of cartEvents) {
-    if (cartEvent.postponed && !cartEvent.cancelled) return 'postponed';
-    const stock = getStockLevel(cartEvent);
-    if (offline && stock === 'sold_out')
-      return cartEvents.length > 1 ? 'line_not_here' : lacksReserve(view, cartEvent.id) ? 'no_reserve' : 'none_here';
-    if (stock === 'sold_out' || stock === 'closed') return stock;
-  }
+  const obstacle = findEventObstacle(state);
+  if (obstacle !== null) return obstacle.reason;
   if (cart.length === 0) return 'no_quantity';
   if (cart.some((line) => findCategory(line, events) === undefined)) return 'not_for_sale';
   if (offline && cart.some((line) => findCategory(line, events)?.quota !== undefined)) return 'quota_offline';
@@ -120,9 +120,34 @@ export function findDisabledReason(state: Checkout): DisabledReason | null {
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
-  if (hold !== null && !cartEvents.some(({ holds }) => holds?.some(({ id }) => id === hold.id))) return 'hold_unused';
+  if (hold !== null && !listCartEvents(state).some(({ holds }) => holds?.some(({ id }) => id === hold.id))) return 'hold_unused';
   if (event !== null && !selection?.hadLine && !cart.some((line) => line.event === event.id)) return 'not_in_cart';
   return isUnderpaid(tender, roundToCoins(totalPrice(cart), view.site.currency)) ? 'short_cash' : null;
+}
+
+/** Returns the events in the cart or, if it is empty, the selected one. */
+function listCartEvents(state: Checkout): readonly EventState[] {
+  const { cart } = state.draft;
+  return cart.length === 0
+    ? [findSelected(state).event ?? []].flat()
+    : state.events.filter(({ id }) => cart.some((line) => line.event === id));
+}
+
+export function findEventObstacle(state: Checkout): EventObstacle | null {
+  for (const event of listCartEvents(state)) {
+    if (event.postponed && !event.cancelled) return { event, reason: 'postponed' };
+    const stock = getStockLevel(event);
+    if (stock === 'closed') return { event, reason: event.cancelled ? 'cancelled' : stock };
+    if (stock === 'sold_out')
+      return { event, reason: !isOffline(state.view) ? stock : lacksReserve(state.view, event.id) ? 'no_reserve' : 'none_here' };
+  }
+  return null;
+}
+
+/** Puts the result of `findDisabledReason` into words. A reason that lies in one event names it. */
+export function describeDisabledReason(reason: DisabledReason, state: Checkout): string {
+  const text = messages.sell.disabled[reason];
+  return typeof text === 'string' ? text : text(findEventObstacle(state)!.event.name);
 }
 
 /** Returns a warning if the event's stock is low once the reserves of unreachable kiosks are excluded. Otherwise returns null. */

@@ -80,7 +80,7 @@ describe('the selection', () => {
   it.each([{ type: 'select_event', event: 'cup' }, { type: 'open_screen' }] as const)('stays on a cancelled game until $type', (event) => {
     const counter = new Counter({ events: [TODAY, NEXT_WEEK] });
     counter.show({ events: [{ ...TODAY, open: false, cancelled: true }, NEXT_WEEK] });
-    expect([counter.selected, findDisabledReason(counter.state)]).toEqual(['match/adult', 'closed']);
+    expect([counter.selected, findDisabledReason(counter.state)]).toEqual(['match/adult', 'cancelled']);
     counter.dispatch(event);
     expect([counter.selected, listEvents(counter.state)]).toEqual(['cup/adult', [NEXT_WEEK]]);
   });

@@ -18,7 +18,7 @@ import { formatMoney } from '../../ui/format';
 import { useSelect } from '../../ui/select';
 import { toBuyRequest } from '../cart';
 import { findLastSaleId, toPendingSale } from '../saleState';
-import { type DisabledReason, findDisabledReason } from '../sellCheck';
+import { type DisabledReason, describeDisabledReason, findDisabledReason } from '../sellCheck';
 import type { CheckoutEvent, Effect } from './events';
 import { createCheckout, step } from './reducer';
 import { type Checkout, findSelected, showsCart } from './state';
@@ -55,6 +55,12 @@ export function sellNow(): DisabledReason | null {
   // The last sale's "Sold" would look like the answer.
   else if (store.getState()!.sale.kind === 'sold') dispatch({ type: 'dismiss' });
   return reason;
+}
+
+/** Puts the reason that `sellNow` has just returned into words. The function follows the language. */
+export function explainUnsold(reason: DisabledReason): () => string {
+  const state = store.getState()!;
+  return () => describeDisabledReason(reason, state);
 }
 
 /** Whether the Sell screen would show the result of this sale. */
