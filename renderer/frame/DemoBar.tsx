@@ -10,7 +10,7 @@ import { toast } from '../features/feedback/Toast';
 import { ignoreDoubleTap } from '../input/touch';
 import { type ChangeController, findBlockedReason } from '../kiosks/useMembershipChange';
 import { messages } from '../messages';
-import { sellNow } from '../sell/checkout/store';
+import { explainUnsold, sellNow } from '../sell/checkout/store';
 import { needsOtherKiosks } from '../sell/sellCheck';
 import { inputError } from '../ui/errors';
 import { CrashDialog } from './CrashDialog';
@@ -23,7 +23,7 @@ function buy(): void {
   const lacksMajority = !reachesMajority(getCached('view')!);
   if (lacksMajority) notify('noteSaleAttempt');
   if (reason !== null)
-    toast(inputError(() => (lacksMajority && needsOtherKiosks(reason) ? messages.demo.noMajority : messages.sell.disabled[reason])));
+    toast(inputError(lacksMajority && needsOtherKiosks(reason) ? () => messages.demo.noMajority : explainUnsold(reason)));
 }
 
 /** Starts the first kiosk that has no vote, and gives it one. The Kiosks screen shows the progress, or what blocks it. */

@@ -55,9 +55,10 @@ it('does not take the length of a full list for the number of unprinted sales', 
 });
 
 it.for([
-  ['tonight’s game is sold out', [0, 7, 14], [0, 80, 80], 0],
-  ['there are two games today', [0, 0, 7], [3, 4, 80], 7],
-  ['the next game is next week', [-7, 7, 14], [9, 20, 80], 20],
+  ['tonight’s game is sold out', [0, 7, 14], [0, 80, 80], '160 left for later events'],
+  ['the whole reserve is used up', [0, 7, 14], [0, 0, 0], 'nothing to sell here'],
+  ['there are two games today', [0, 0, 7], [3, 4, 80], '7 tickets left here'],
+  ['the next game is next week', [-7, 7, 14], [9, 20, 80], '20 tickets left here'],
 ] as const)('counts only the reserve that matters now if %s', ([, days, left, expected]) => {
   const now = vi.setSystemTime('2030-03-09T12:00:00Z').getMockedSystemTime()!.getTime();
   const events = days.map((day, index) => ({
@@ -67,7 +68,7 @@ it.for([
   }));
   const reserve = { alone: true, left: left.flatMap((n, index) => (n === 0 ? [] : { event: `g${index}`, n })) };
   const view = { connection: 'cut_off', site: { timeZone: 'UTC' }, events, reserve } as unknown as KioskView;
-  expect(describeOfflineState(view, 'sales')).toBe(`Cut off: ${expected} tickets left here`);
+  expect(describeOfflineState(view, 'sales')).toBe(`Cut off: ${expected}`);
 });
 
 it('names the selected event’s reserve only on the Sell screen, and says at the gate that scanning works', () => {
@@ -78,11 +79,9 @@ it('names the selected event’s reserve only on the Sell screen, and says at th
     events,
     reserve: { alone: true, left: [{ event: 'cup', n: 7 }] },
   } as unknown as KioskView;
-  expect((['sell', 'gate', 'log'] as const).map((screen) => describeOfflineState(view, screen, view.events[0]))).toEqual([
-    'Cut off: no reserve for this event',
-    'Cut off: scanning works',
-    'Cut off: 7 tickets left here',
-  ]);
+  expect(
+    (['sell', 'gate', 'log'] as const).map((screen) => describeOfflineState(view, screen, { ...view.events[0]!, remaining: 2 })),
+  ).toEqual(['Cut off: 2 tickets left here', 'Cut off: scanning works', 'Cut off: 7 tickets left here']);
 });
 
 it('puts the most urgent notice first, and lets working offline hide no other warning', () => {

@@ -20,7 +20,7 @@ import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/upda
 import { showsProtocol } from '../features/cluster/AgreementDots';
 import { describeRemedy, mayHavePrinted } from '../features/print-jobs/printStage';
 import { selectNotesToShow } from '../features/stock/notes';
-import { countLocalStock, countStockForToday, isGateConflict, isOffline, lacksReserve } from '../features/stock/offline';
+import { countLocalStock, countStockForToday, isGateConflict, isOffline } from '../features/stock/offline';
 import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
@@ -245,16 +245,18 @@ export function useGateConflictNotices(warnings: KioskView['warnings']): readonl
 }
 
 /**
- * Returns the header's status text for an offline kiosk.
+ * Returns the header's status text for an offline kiosk. It counts the first of these that has tickets here: the selected event, today's
+ * events, and the later ones.
  * @param screen the current screen; undefined if nobody is signed in
  * @param event the event selected on the Sell screen, with its stock limited to this kiosk's reserve
  */
 export function describeOfflineState(view: KioskView, screen?: Page, event?: EventState | null): string {
-  const { cutOff, cutOffGate, cutOffNoReserve } = messages.reserve;
+  const { cutOff, cutOffGate, cutOffLater, cutOffNothing } = messages.reserve;
   if (screen === 'gate') return cutOffGate;
-  if (screen !== 'sell') return cutOff(countStockForToday(view));
-  if (!event?.open) return cutOff(0);
-  return lacksReserve(view, event.id) ? cutOffNoReserve : cutOff(event.remaining);
+  const now = (screen === 'sell' && event?.open && event.remaining) || countStockForToday(view);
+  if (now > 0) return cutOff(now);
+  const later = countLocalStock(view);
+  return later > 0 ? cutOffLater(later) : cutOffNothing;
 }
 
 /**

@@ -124,7 +124,7 @@ describe('the cart', () => {
     await press('{ArrowRight}');
     expect([read('.categories [aria-pressed=true]'), read('.quantity h2'), read('.quantity :disabled')]).toEqual([
       'Child $5.00',
-      'Quantity: tap a price first',
+      'Quantity',
       '1 | 2 | 3 | 4 | 5 | More | − | +',
     ]);
     await tap(CHILD, ADULT, '5', 'One fewer: Adult', /^1 × Child/, 'One more: Child');
@@ -262,6 +262,43 @@ describe('the cart', () => {
     ]);
     await kiosk.push('view', makeSellingView({ events: [{ ...MATCH, open: false, cancelled: true }] }));
     expect([read('.event-stock'), isDisabled(ADULT)]).toEqual(['Cancelled', true]);
+  });
+
+  const NO_SHIFT = { session: makeSession({ shift: null }) };
+  it.each<[string, Partial<KioskView>, string]>([
+    ['nothing is in the way', {}, 'Ready for the next sale Tap a price for each ticket, then press Sell.'],
+    ['the game is sold out', { events: [{ ...MATCH, remaining: 0 }, CUP] }, 'Sold out: Match Switch to Cup'],
+    ['the only game is sold out', { events: [{ ...MATCH, remaining: 0 }] }, 'Sold out: Match Show the events'],
+    [
+      'all games are over',
+      { events: [{ ...MATCH, open: false, starts: '2020-01-01T00:00:00Z' }] },
+      'There is nothing to sell When you are done, count the drawer and close the shift. Show the shift',
+    ],
+    ['no shift is open', NO_SHIFT, 'No shift is open Open one to start selling.'],
+    ['the kiosk is cut off without a shift', { ...OFFLINE, ...NO_SHIFT }, 'No shift is open Open one to start selling.'],
+    [
+      'the reserve is for another game',
+      { ...OFFLINE, reserve: { ...OFFLINE.reserve, left: [{ event: CUP.id, n: 3 }] } },
+      'No reserve here for Match Send its customers to another kiosk. Switch to Cup',
+    ],
+  ])('says before a sale what is the matter, if %s', async (_, fields, text) => {
+    await open(fields);
+    expect(read('.result')).toBe(text);
+  });
+
+  it('stays on the game just sold while today’s is sold out, and names a game that can’t be sold', async () => {
+    const inHours = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString();
+    const [today, later] = [
+      { ...MATCH, starts: inHours(1), remaining: 0 },
+      { ...CUP, starts: inHours(170) },
+    ];
+    await open({ events: [today, later] });
+    expect(read('.why')).toBe('');
+    await tap('Switch to Cup', ADULT, sellButton());
+    await respond();
+    expect([read('.event[aria-pressed=true] .event-name'), read('.why')]).toEqual(['Cup', 'Tap a price to start a sale']);
+    await kiosk.push('view', makeSellingView({ events: [today, { ...later, remaining: 0 }] }));
+    expect(read('.why')).toBe('Sold out: Cup');
   });
 
   it('follows the language in every part', async () => {
