@@ -7,7 +7,6 @@ import { countListPlaces } from '../../shared/domain/gate/listEvents';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime } from '../api/clock';
 import { listQuotas } from '../features/event-forms/eventForm';
-import { isOffline } from '../features/stock/offline';
 import { getStockLevel, type StockLevel } from '../features/stock/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -79,8 +78,7 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
       }
       value={
         <>
-          {!event.cancelled &&
-            (isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity)))}
+          {!event.cancelled && messages.sell.left(remaining, formatNumber(event.capacity))}
           <span className={`event-row-state ${status.className}`}>{status.text}</span>
         </>
       }

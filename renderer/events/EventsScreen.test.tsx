@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { Toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
+import { OFFLINE } from '../sell/testing/fixtures';
 import { APPLIED, fill, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
 import { EventsScreen } from './EventsScreen';
 
@@ -21,6 +22,12 @@ it('a row shows its quotas, and only the copy of that event gets them, in plain 
     .calls('execute')
     .map((request) => request.op === 'event' && request.action.kind === 'create' && request.action.event.categories);
   expect(prices).toEqual([[KID], [{ ...KID, quota: 20 }]]);
+});
+
+it('does not give the site’s stock as this kiosk’s while it is cut off', async () => {
+  const view = makeView({ events: [makeEvent()], ...OFFLINE });
+  await render(<EventsScreen view={view} onNavigate={() => {}} />, { view });
+  expect(texts('[data-testid=event-match]').join()).toContain('100 of 100 left');
 });
 
 it.each([
