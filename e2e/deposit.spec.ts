@@ -59,6 +59,9 @@ test(TITLE, onlyInElectron('it prints the page of its window'), async ({ soloSit
   await expect(page.locator('.deposit-due')).toContainText('$0.00Every closed shift is deposited.');
   await press(page, /^Deposit 1/);
   await auditScreen(page, 'deposit');
+  const countScrolling = (boxes: Element[]) =>
+    boxes.filter((box) => box.scrollHeight > box.clientHeight && getComputedStyle(box).overflowY === 'auto').length;
+  expect(await page.locator('.deposit-dialog, .deposit-dialog *').evaluateAll(countScrolling), 'scroll bars').toBe(1);
   const pages = await saveSlip(page);
   expect(pages).toHaveLength(1);
   expect(pages[0]).toMatch(/\$140\.00\s+Safe drops +\$100\.00\s+24 checks +\$288\.00\s+Total +\$528\.00\s+Prepared by.+Verified by/);
