@@ -12,6 +12,7 @@ import {
   selectSale,
   sell,
 } from './helpers/clerk';
+import { findCoveredTexts } from './helpers/covered';
 import { auditScreen, checkThemes, expectCleanLayout } from './helpers/looks';
 import { openMoreSettings, pressInRow } from './helpers/manage';
 import { readText, scanCodes } from './helpers/paper';
@@ -43,6 +44,13 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await expect(details).toContainText('No. 2 refunded');
   await expect(details).toHaveAttribute('data-status', 'live');
   await expect(details).toContainText(/Partly refunded.*Net\$24\.00/);
+
+  // The screen makes room for the toast, which would otherwise lie on its buttons.
+  await resize(app, page, 1_024, 600);
+  await expect(page.getByTestId('toast')).toBeVisible();
+  await expectCleanLayout(page, 'refunded');
+  await page.evaluate(() => delete document.documentElement.dataset.toast);
+  expect(await page.evaluate(findCoveredTexts)).toContain('the toast covers "Print"');
 
   // A narrow window shows either the sale or the list.
   await resize(app, page, 800, 600);

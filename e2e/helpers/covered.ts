@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 
-/** Checks that no box, picture or other text lies over a text. Ignores what is behind a dialog. */
+/** Checks that no box, picture or other text lies over a text, and no toast over a control. Ignores what is behind a dialog. */
 export async function expectUncovered(page: Page, name: string): Promise<void> {
   expect.soft(await page.evaluate(findCoveredTexts), name).toEqual([]);
 }
@@ -10,8 +10,6 @@ export function findCoveredTexts(): string[] {
   const TOLERANCE_PX = 1.5;
   /** The box of a line of text is higher than its letters, by this share at the top and at the bottom. */
   const LEADING_SHARE = 0.2;
-  /** A toast floats over the screen for a moment, but never over these. */
-  const CLEAR_OF_TOASTS = '.checkout, .result, .demo-bar, .guide';
   type Box = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>;
   const intersect = (a: Box, b: Box): Box => ({
     left: Math.max(a.left, b.left),
@@ -54,10 +52,22 @@ export function findCoveredTexts(): string[] {
     for (const { element, box } of texts) {
       const { left, right, top, bottom } = intersect(box, cover.box);
       if (Math.min(right - left, bottom - top) <= TOLERANCE_PX || cover.element.contains(element)) continue;
-      if (isSticky(cover.element, element) || (cover.element.closest('.toast') && !element.closest(CLEAR_OF_TOASTS))) continue;
+      if (isSticky(cover.element, element)) continue;
       const stack = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
       if (stack.includes(cover.element) && stack.indexOf(cover.element) < stack.indexOf(element))
         problems.add(`"${cover.element.textContent || cover.element.getAttribute('class')}" covers "${element.textContent}"`);
+    }
+  // A toast is outside of any dialog, and may lie over the part of a control that has no text.
+  for (const toast of document.querySelectorAll('.toast:popover-open'))
+    for (const control of elements.filter(
+      (element) => element.matches('button, input, select, label, summary') && !toast.contains(element),
+    )) {
+      const { left, right, top, bottom } = intersect(control.getBoundingClientRect(), toast.getBoundingClientRect());
+      const isInSight = [top + TOLERANCE_PX, bottom - TOLERANCE_PX].some((y) =>
+        document.elementsFromPoint((left + right) / 2, y).includes(control),
+      );
+      if (Math.min(right - left, bottom - top) > TOLERANCE_PX && isInSight)
+        problems.add(`the toast covers "${control.getAttribute('aria-label') ?? control.textContent}"`);
     }
   document.adoptedStyleSheets.pop();
   return [...problems];

@@ -144,7 +144,7 @@ export function findReadingProblems(names: readonly string[]): string[] {
         (Math.abs(box.scrollTop - top) > height / 2 && !scrolls(overflowY))
       );
     });
-    if (needsScript || !(target.contains(touched) || touched?.closest('.toast')))
+    if (needsScript || !target.contains(touched))
       problems.add(`"${control.getAttribute('aria-label') ?? target.textContent}" is out of reach`);
     for (const { box, left, top } of positions) box.scrollTo({ left, top, behavior: 'instant' });
   }

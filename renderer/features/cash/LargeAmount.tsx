@@ -50,7 +50,7 @@ export function describeFailure({ failed = 0, noLongerOwed = 0 }: { failed?: num
 /** Shows a toast with the amount of a completed refund. It stays until the next tap. */
 export function showRefundToast(refund: Refund, currency: string, advice?: string | null): void {
   toast(
-    <span className="refund-toast flex-column">
+    <span className="refund-toast">
       {messages.voiding.done} <RefundDue refund={refund} currency={currency} />
       {advice && <span>{advice}</span>}
     </span>,

@@ -10,6 +10,7 @@ import { type DisplayError, ErrorText, toDisplayError } from '../../ui/errors';
 import { useOnReturn } from '../../ui/Kept';
 import { type RowAction, RowButton } from '../../ui/List';
 import { GOOD_NEWS_MS, useGoodNews } from '../../ui/useGoodNews';
+import './toast.css';
 
 /** It takes longer to note where a file is, or to open it. */
 const SAVED_FILE_MS = 3 * GOOD_NEWS_MS;
@@ -18,7 +19,7 @@ interface ToastMessage {
   readonly content: string | ReactElement | DisplayError;
   /** The path of a saved file, for which the toast gets an Open button. */
   readonly file?: string;
-  /** A button beside the text. No tap passes through such a toast. While the button is enabled, the toast stays until it is closed. */
+  /** A button beside the text. While the button is enabled, the toast stays until it is closed. */
   readonly action?: RowAction | undefined;
   /** Set if something is still to be done, such as paying out a refund. */
   readonly stays?: boolean;
@@ -42,7 +43,28 @@ export function hideToast(): void {
   showToast?.(null);
 }
 
-/** Displays the message passed to `toast()`. It floats above the screen, so the layout does not shift, and taps pass through it. */
+/**
+ * Tells the style sheets how much room to leave for the toast: its height, and how far it reaches up from the bottom of the window. Returns
+ * a function that gives the room back.
+ */
+function makeRoom(toast: HTMLElement): () => void {
+  const { style, dataset } = document.documentElement;
+  const measure = () => {
+    const height = toast.offsetHeight;
+    style.setProperty('--toast-height', `${height}px`);
+    style.setProperty('--toast-reach', `${height === 0 ? 0 : innerHeight - toast.offsetTop}px`);
+  };
+  dataset.toast = '';
+  measure();
+  const observer = new ResizeObserver(measure);
+  for (const element of [toast, document.body]) observer.observe(element);
+  return () => {
+    observer.disconnect();
+    delete dataset.toast;
+  };
+}
+
+/** Displays the message passed to `toast()`. The screen and its dialogs make room for it (toast.css), so it covers nothing. */
 export function Toast() {
   const [message, setMessage] = useState<ToastMessage | null>(null);
   const popover = useRef<HTMLDivElement>(null);
@@ -51,6 +73,7 @@ export function Toast() {
   useLayoutEffect(() => {
     showToast = setMessage;
     popover.current?.togglePopover(message !== null);
+    const freeRoom = message && makeRoom(popover.current!);
     const hide = (click: MouseEvent) => {
       // Ignore the second tap of a double tap, which would hide the toast before anybody has read it.
       if (!isRepeatedTap(click) && !isOffer && !(click.target as Element).closest('.toast button')) setMessage(null);
@@ -58,6 +81,7 @@ export function Toast() {
     document.addEventListener('click', hide, true);
     return () => {
       document.removeEventListener('click', hide, true);
+      freeRoom?.();
       showToast = null;
     };
   }, [message, isOffer]);
@@ -65,7 +89,7 @@ export function Toast() {
   const isSuccess = typeof content === 'string' || isValidElement(content);
   useGoodNews(isSuccess && !stays ? message : null, hideToast, file === undefined ? GOOD_NEWS_MS : SAVED_FILE_MS);
   return (
-    <div aria-live="polite">
+    <div className="toast-dock" aria-live="polite">
       <div
         ref={popover}
         className={['toast', action && 'guards-taps', isOffer && 'toast-offer'].filter(Boolean).join(' ')}
