@@ -22,6 +22,7 @@ import { KeyboardUser } from './helpers/keys';
 import { auditScreen } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
+import { expectReadable } from './helpers/reading';
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
   await cluster.openSite(1, 2, 3);
@@ -253,6 +254,11 @@ test("printed tickets are readable, have the site's own line, and their code is 
   await finishFlow(page, 'Saved for all kiosks');
 
   await goToScreen(page, 'Sell');
+  await putInCart(page, 98);
+  // This is the viewport of the demo's half window. An ordinary window of that size would be zoomed.
+  await page.setViewportSize({ width: 560, height: 428 });
+  await expectReadable(page, 'a count of two digits');
+  await resize(app, page, 1024, 600);
   await sell(page, 3, 'match');
   const dialog = printDialog(page);
   const folder = path.join(soloSite.dataFolder(1), 'tickets');
@@ -263,7 +269,7 @@ test("printed tickets are readable, have the site's own line, and their code is 
   for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'Kiosk 1', LINE]) expect(ticketText.replace(/\s+/g, ' ')).toContain(part);
   // The dialog still shows what was printed, not the next copy.
   const readPreview = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
-  await expect(dialog.locator('.preview-mark')).toHaveText(Array(3).fill('Saved as PDF'));
+  await expect(page.getByText('Saved as PDF').filter({ visible: true })).toHaveCount(1);
   expect(await readPreview()).not.toContain('COPY');
   const saleFields = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number), signer: 1 };
   const expected = [1, 2, 3].map((number) => ({ ...saleFields, number }));

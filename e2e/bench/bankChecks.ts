@@ -37,7 +37,7 @@ async function measureSite(site: Site, name: string, rounds: number): Promise<Ro
     const printedBefore = site.countPrinted(KIOSK);
     await page.tapPrice();
     if (isCheck) {
-      await page.tap('.cart-other-payment');
+      await page.tap('.payment-referenced');
       await sleep(BETWEEN_STEPS_MS);
       await page.tap('dialog input:not([type=radio])');
       await page.send('Input.insertText', { text: '1042' });

@@ -468,7 +468,7 @@ describe('the result', () => {
     await list('checking');
     await respond(makeRefusal('closed', { said: { code: 'closed', values: ['Match'] } }));
     await tap(CHILD, 'Edit order');
-    expect(read('.cart')).toMatch(/2 × Adult \$24.00 Keep for pick-up Check or invoice Not sold. Match is closed.* open it$/);
+    expect(read('.cart')).toMatch(/2 × Adult \$24.00 Keep for pick-up Not sold. Match is closed.* open it$/);
     await tap('Clear', 'Waiting order: 1 ticket');
     expect(read('.cart-what')).toBe('1 × Child');
   });

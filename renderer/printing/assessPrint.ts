@@ -50,12 +50,15 @@ export function assessPrint({ sale, isRefunded, tickets, rest, queue, jobIds, ha
       ? findJobs(ticket).some((job) => answered.includes(job))
       : (ticks[ticketKey(ticket)] ?? (unprinted.length === 0 || unprinted.includes(ticket)));
   const selection = isRefunded ? [] : (tickets?.filter(isTicked) ?? []);
-  const marks = (tickets ?? []).map((ticket) => {
+  const outcomes = (tickets ?? []).map((ticket) => {
     if (isStalled && findJobs(ticket).some(isInProgress)) return 'waiting';
     const outcome = findPrintOutcome(findJobs(ticket));
     // Without a majority, the mark of an earlier print would suggest that this one is done.
     return !lacksMajority && (ticket.isPrinted || outcome !== 'issued') ? outcome : null;
   });
+  // The dialog's status says what has become of all tickets alike.
+  const isSaidByStatus = stage === 'finished' && countTickets(jobs) === tickets?.length && new Set(outcomes).size === 1;
+  const marks = isSaidByStatus ? outcomes.map(() => null) : outcomes;
 
   // A receipt does not finish a sale whose tickets are still to be printed.
   const needsTickets = !hasQueuedTickets && !isRefunded && !lacksMajority && tickets?.some(needsPaper);

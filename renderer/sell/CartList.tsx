@@ -18,7 +18,6 @@ import type { Edit } from './checkout/events';
 import { type Checkout, findHold, findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
-import { OtherPaymentButton } from './OtherPayment';
 import { useSelectionInView } from './useSelectionInView';
 
 /** A cart that overflows by no more than its padding hides nothing. */
@@ -113,7 +112,6 @@ export function CartList({ school }: { readonly school: string }) {
             {messages.pickUp.keep}
           </Button>
         )}
-        <OtherPaymentButton />
       </div>
       {pickUp !== undefined && (
         <Button className="cart-pick-up" icon={Bookmark} onClick={askForPickUp}>

@@ -12,7 +12,6 @@ import { type Cart, countTickets, listShortages, totalPrice, withCurrentPrices }
 import { type Checkout, showsCart } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { FittedText } from './FittedText';
-import { askForReference } from './OtherPayment';
 import { PaymentPanel } from './PaymentPanel';
 import { type DisabledReason, describeDisabledReason, findCartWarning, findDisabledReason, findEventObstacle } from './sellCheck';
 import { changeDue, type Tender } from './tender';
@@ -50,6 +49,7 @@ function findRemedy(reason: DisabledReason | null, repricedCart: Cart, currency:
 
 const setTender = (tender: Tender) => dispatch({ type: 'set_tender', tender });
 const openKeypad = () => dispatch({ type: 'ask', kind: 'cash' });
+const askForReference = () => dispatch({ type: 'ask', kind: 'reference' });
 /** A refused order may be back in the cart before the second tap of a double tap. */
 const sell = ignoreDoubleTap(() => dispatch({ type: 'sell', id: newRequestId() }));
 

@@ -1,25 +1,7 @@
-import { Signature } from 'lucide-react';
 import { ReferenceDialog, useReference } from '../features/cash/ReferenceDialog';
-import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
-import { totalPrice } from './cart';
-import { dispatch, useCheckout } from './checkout/store';
+import { dispatch } from './checkout/store';
 import type { Tender } from './tender';
-
-export const askForReference = () => dispatch({ type: 'ask', kind: 'reference' });
-
-/** Offers a check or an invoice. It is in the cart, because a low screen has no room beside Cash and Card. */
-export function OtherPaymentButton() {
-  const isOffered = useCheckout(({ view, draft }) => !isOffline(view) && totalPrice(draft.cart) > 0 && !('reference' in draft.tender));
-  return (
-    isOffered && (
-      <Button kind="quiet" className="cart-other-payment" icon={Signature} onClick={askForReference}>
-        {messages.checks.other}
-      </Button>
-    )
-  );
-}
 
 /** `total` is formatted. */
 export function OtherPaymentDialog({ tender, total, onClose }: { tender: Tender; total: string; onClose: () => void }) {

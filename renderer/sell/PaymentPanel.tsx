@@ -36,7 +36,7 @@ interface PaymentPanelProps {
   readonly onTenderChange: (tender: Tender) => void;
   /** Opens the `CashDialog`. */
   readonly onKeypad: () => void;
-  /** Asks again for the reference of a check or an invoice. */
+  /** Asks for the reference of a check or an invoice. */
   readonly onOther: () => void;
 }
 
@@ -60,6 +60,9 @@ export const PaymentPanel = memo(({ tender, total, currency, onTenderChange, onK
         <ToggleButton className="payment-kind" pressed={tender.kind === 'card'} onClick={() => onTenderChange({ kind: 'card', cash: 0 })}>
           {ICONS.card}
           {messages.payment.kinds.card}
+        </ToggleButton>
+        <ToggleButton className="payment-kind payment-referenced" pressed={'reference' in tender} onClick={onOther}>
+          {messages.checks.other}
         </ToggleButton>
       </fieldset>
       {'reference' in tender && (
