@@ -17,7 +17,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   const buy = async (n: number) => (await soloSite.ask(1, { op: 'buy', items: [{ n }] })) as BuyResponse;
   const changeEvent = (fields: object) => soloSite.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
   await goToScreen(page, 'Sales');
-  const rows = page.getByTestId('sales').getByRole('listitem');
+  const rows = page.locator('.sale-row');
   // Until the list is scrolled, it draws only a window's worth of its 60 rows.
   await expect(rows.first()).toBeVisible();
   await expect(rows.last()).not.toBeInViewport();

@@ -203,11 +203,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
 
   await test.step('another kiosk’s sale is announced as copies, and its waiting print job can be cancelled', async () => {
     await goToScreen(page, 'Sales');
-    await page
-      .getByTestId('sales')
-      .getByRole('button')
-      .filter({ hasText: /3 × .*Cup/ })
-      .click();
+    await page.locator('.sale-row', { hasText: '3 × ' }).click();
     await page
       .getByTestId('sale-details')
       .getByRole('button', { name: /^Print/ })

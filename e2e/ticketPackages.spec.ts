@@ -69,12 +69,11 @@ test('a family ticket and a late season ticket are made, sold in one cart and pa
 
   await goToScreen(page, 'Sales');
   const details = await selectSale(page);
-  await expect(details.locator('.details-sums')).toContainText('Of which Season ticket $40.00, Family ticket $30.00');
+  await expect(details.locator('.details-payment')).toContainText('Of which Season ticket $40.00, Family ticket $30.00');
   await press(details, 'Refund');
   await expect(dialog).toContainText('price is split over its tickets');
   await auditScreen(page, 'refund of a package');
   await press(dialog, /^No\. 1 · Adult Soccer v Riverside.*Share of Season ticket \$13\.33$/);
   await press(dialog, 'Wrong tickets', /^Refund 1 ticket/);
-  await expect(details).toContainText('Refunded $13.33');
-  await expect(details.locator('.details-sums')).toContainText('Soccer v Riverside');
+  await expect(details.locator('.details-sums')).toContainText(/Refunded.*Soccer v Riverside.*-\$13\.33/);
 });

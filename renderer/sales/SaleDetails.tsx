@@ -50,6 +50,9 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const hints = messages.sales.actionHints;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
+  const packages = groupByPackage(sale).packages.map(
+    ({ name, items }) => `${name} ${money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}`,
+  );
   const formatStart = (item: SaleView['items'][number]) => {
     const event = view.events.find(({ id }) => id === item.event);
     return event?.starts && describeEventDate(event, timeZone);
@@ -66,7 +69,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         {answer || (isLive && reversals.length > 0) ? (
           <span className="chip chip-low">{answer?.label ?? messages.sales.partlyRefunded}</span>
         ) : (
-          <span className={`chip ${isLive ? 'chip-member' : 'chip-removed'}`}>{nameOutcome(sale)}</span>
+          !isLive && <span className="chip chip-removed">{nameOutcome(sale)}</span>
         )}
       </header>
       <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
@@ -82,8 +85,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
               ? [messages.payment.givenAmount(money(payment.given)), messages.sales.change(money(payment.change))]
               : []),
             payment.rounding !== 0 && `${messages.shift.rounding} ${money(payment.rounding)}`,
+            packages.length > 0 && messages.sales.ofWhich(packages.join(', ')),
           )}
-          footer={refunded > 0 && <p className="text-warn semibold">{`${nameReversals(sale, reversals)} ${money(refunded)}`}</p>}
           action={isPaymentEditable ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') } : undefined}
         />
       </List>
@@ -96,7 +99,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           </List>
         </Section>
       ))}
-      <Sums sale={sale} view={view} refunded={refunded} />
+      <History sale={sale} view={view} refunded={refunded} />
       {isLive && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
       {isLive && (
         <section className="details-actions cluster">
@@ -147,16 +150,13 @@ function formatStamp({ at, clerk, kiosk }: AuditStamp, { site, session }: KioskV
   return [formatShortDateTime(at, site.timeZone, getSiteTime()), findName(session.clerks, clerk), messages.common.kiosk(kiosk)].join(' · ');
 }
 
-/** A sale's total, and what has been refunded, replaced or corrected since. */
-function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refunded: number }) {
+/** Who got a sale's comps, and what has been refunded, replaced or corrected since. */
+function History({ sale, view, refunded }: { sale: SaleView; view: KioskView; refunded: number }) {
   const { reversals, replacements = [], corrections = [] } = sale;
   const money = (cents: number) => formatMoney(cents, view.site.currency);
   const paybacks = listPaybacks(sale, view.site.currency);
   const clerkName = (id: string) => findName(view.session.clerks, id);
   const formatApprover = (id: string | null | undefined) => id && messages.shift.approvedBy(clerkName(id));
-  const packages = groupByPackage(sale).packages.map(
-    ({ name, items }) => `${name} ${money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}`,
-  );
   /** Each event numbers its own tickets, so a refund for only some of the sale's events names them. */
   const nameEvents = (items: readonly { readonly event: string }[]) => {
     const names = groupByEvent(items).map(([item]) => findName(view.events, item!.event));
@@ -164,11 +164,6 @@ function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refun
   };
   return (
     <List className="details-sums">
-      <ListRow
-        title={messages.common.total}
-        detail={packages.length > 0 && messages.sales.ofWhich(packages.join(', '))}
-        value={money(sale.total)}
-      />
       {sale.comp && <ListRow title={messages.comps.for(sale.comp.guest)} detail={formatApprover(sale.comp.approver ?? sale.clerk)} />}
       {reversals.map((reversal, index) => (
         <ListRow
@@ -184,7 +179,7 @@ function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refun
           value={money(0 - reversal.total)}
         />
       ))}
-      {reversals.length > 0 && <ListRow title={messages.sales.net} value={money(sale.total - refunded)} />}
+      {reversals.length > 0 && sale.status === 'live' && <ListRow title={messages.sales.net} value={money(sale.total - refunded)} />}
       {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((stamp) => {
         const numbers = formatNumbers(replacements.filter(({ slot }) => slot === stamp.slot).map(({ number }) => number));
         return <ListRow key={stamp.slot} title={`${messages.replacing.replaced}: ${numbers}`} detail={formatStamp(stamp, view)} />;
@@ -258,7 +253,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
           )}
         </span>
       }
-      value={formatMoney(item.price * tickets.length, currency)}
+      value={sale.items.length > 1 ? formatMoney(item.price * tickets.length, currency) : undefined}
     />
   );
 }

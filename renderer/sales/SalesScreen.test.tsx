@@ -93,14 +93,20 @@ it('shows the amounts and the state of each sale, and prints the selected one', 
   expect(texts('.sale-row [aria-pressed=true]')).toEqual([expect.stringContaining('6-1')]);
   expect(texts('.details-card > header .chip, .details-card li')).toEqual([
     'Partly refunded',
-    '$41.00 · Cash and card $10.00 in cash, $31.00 by card Refunded $12.00',
+    '$41.00 · Cash and card $10.00 in cash, $31.00 by card',
     '3 × Adult No. 5-6 · not printed No. 5 used No. 7 refunded $36.00',
     '1 × Child No. 8 · not printed $5.00',
-    'Total $41.00',
     'Refunded: No. 7 Ill · Jan 1, 1970, 12:00 AM · Ann · Kiosk 1 -$12.00',
     'Net $29.00',
   ]);
   expect(onPrint.mock.calls).toEqual([['6.1']]);
+});
+
+it('names a game once above its sales, and gives the amount of a sale once', async () => {
+  await open();
+  expect([texts('.list-label'), texts('.sale-row').join()]).toEqual([['Match'], expect.not.stringContaining('Match')]);
+  await tap(/Sale.4-1/);
+  expect(texts('.details-card')[0]!.match(/\$24\.00/g)).toHaveLength(1);
 });
 
 const ticket = (number: number) => ({ event: 'match', number });

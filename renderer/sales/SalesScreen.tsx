@@ -1,6 +1,6 @@
 import { hashKey } from '@tanstack/react-query';
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
-import { useMemo, useRef, useState } from 'react';
+import { Fragment, useMemo, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
@@ -13,8 +13,8 @@ import { useSaleView } from '../api/queries';
 import { useDelayedActions } from '../features/actions/useAction';
 import { CsvButton } from '../features/files/ExportButton';
 import { findPendingAnswer, nameOutcome } from '../features/sold-tickets/saleStatus';
-import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
-import { countRefundedTickets, listValidItems } from '../features/sold-tickets/TicketChoice';
+import { formatSaleTitle, nameSaleEvents } from '../features/sold-tickets/saleText';
+import { countRefundedTickets } from '../features/sold-tickets/TicketChoice';
 import { ClerkSelect, sortClerks } from '../input/clerks';
 import { createPeriod, EventFilter, PERIOD_KINDS, PeriodFields, type PeriodKind, Picker } from '../input/filters';
 import { useScan, useScannerField } from '../input/useScan';
@@ -33,7 +33,9 @@ import { findSaleToShow, findSingleMatch, type SaleSelection, useSearch } from '
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 /** The usual distance from one row of the list to the next. */
-const ROW_PX = 70;
+const ROW_PX = 65;
+/** So many letters fit beside a row's amount at 1024 x 600. */
+const TITLE_LETTERS_MAX = 36;
 /** A narrower window has room only for the search box beside the title. */
 const WIDE_PX = 1_151;
 
@@ -202,6 +204,8 @@ function SaleList({ filter, search, selectedSale, reset, choose, view, onSell }:
   const windowRows = useWindowSize(() => Math.ceil(innerHeight / ROW_PX));
   const { sales, results } = search;
   const drawnSales = isScrolled ? sales : sales.slice(0, windowRows);
+  // Sales in a row for the same events stand under one label.
+  const labels = drawnSales.map(({ items }) => nameSaleEvents(items));
   return (
     <ScrollRegion
       className="sales-list stack scroll"
@@ -234,8 +238,11 @@ function SaleList({ filter, search, selectedSale, reset, choose, view, onSell }:
           </EmptyState>
         ))}
       <List style={{ paddingBottom: (sales.length - drawnSales.length) * ROW_PX }}>
-        {drawnSales.map((sale) => (
-          <SaleRow key={sale.sale} sale={sale} view={view} selected={sale.sale === selectedSale?.sale} onChoose={() => choose(sale)} />
+        {drawnSales.map((sale, index) => (
+          <Fragment key={sale.sale}>
+            {labels[index] !== labels[index - 1] && <li className="list-label label">{labels[index]}</li>}
+            <SaleRow sale={sale} view={view} selected={sale.sale === selectedSale?.sale} onChoose={() => choose(sale)} />
+          </Fragment>
         ))}
       </List>
       {search.hasMore && <Button onClick={search.loadMore}>{messages.sales.more}</Button>}
@@ -243,21 +250,27 @@ function SaleList({ filter, search, selectedSale, reset, choose, view, onSell }:
   );
 }
 
+/** Names what was sold or, if that would not fit on one line, only counts the tickets. */
+function formatRowTitle(sale: SaleView): string {
+  const customer = findSaleName(sale);
+  const title = formatSaleTitle(sale, customer);
+  if (title.length <= TITLE_LETTERS_MAX) return title;
+  const count = messages.common.tickets(sale.items.reduce((sum, { tickets }) => sum + tickets.length, 0));
+  return customer ? `${customer}: ${count}` : count;
+}
+
 function SaleRow({ sale, view, selected, onChoose }: { sale: SaleView; view: KioskView; selected: boolean; onChoose: () => void }) {
   const answer = findPendingAnswer(sale, useDelayedActions());
-  const [{ items }, status] = [sale, answer?.isCancelling ? 'cancelled' : sale.status];
-  // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers.
-  const contents = listSaleContents(status === 'live' ? listValidItems(sale) : items);
+  const status = answer?.isCancelling ? 'cancelled' : sale.status;
   const refundedCount = countRefundedTickets(sale);
   const total = formatMoney(sale.total, view.site.currency);
   return (
     <ListRow
       className={`sale-row row-${status}`}
-      title={formatSaleTitle(sale, findSaleName(sale))}
+      title={formatRowTitle(sale)}
       detail={[
         formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()),
         messages.result.sale(sale.sale),
-        ...contents,
         ...(sale.payment.reference === undefined ? [] : [namePayment(sale.payment, messages)]),
       ].join(' · ')}
       value={

@@ -16,6 +16,12 @@ export function formatSaleTitle(sale: Pick<SaleView, 'packages'> & { readonly it
   return [customer, messages.openSales.what(lines)].filter(Boolean).join(': ');
 }
 
+/** Names the events of a sale, or says that there are several. */
+export function nameSaleEvents(items: readonly Item[]): string {
+  const names = groupByEvent(items).map(([item]) => item!.eventName);
+  return names.length > NAMED_EVENTS_MAX ? messages.packages.severalEvents : names.join(' · ');
+}
+
 /** Returns the parts of the line below a sale's title: its event and ticket numbers, or how many events it has. */
 export function listSaleContents(items: readonly Item[]): readonly string[] {
   const names = groupByEvent(items).map(([item]) => item!.eventName);
