@@ -10,7 +10,7 @@ import { hideToast, toast } from '../../features/feedback/Toast';
 import { ignoreDoubleTap } from '../../input/touch';
 import { type ChangeController, findBlockedReason } from '../../kiosks/useMembershipChange';
 import { messages } from '../../messages';
-import { sellNow } from '../../sell/checkout/store';
+import { explainUnsold, sellNow } from '../../sell/checkout/store';
 import { needsOtherKiosks } from '../../sell/sellCheck';
 import { inputError } from '../../ui/errors';
 import { reachesMajority } from '../connectionText';
@@ -33,7 +33,7 @@ function buy(): void {
   if (lacksMajority) notify('noteSaleAttempt');
   if (reason === null) return;
   const isRefused = lacksMajority && needsOtherKiosks(reason);
-  toast(inputError(() => (isRefused ? messages.demo.noMajority : messages.sell.disabled[reason])));
+  toast(inputError(isRefused ? () => messages.demo.noMajority : explainUnsold(reason)));
   if (isRefused) hideToastWithMajority();
 }
 
