@@ -26,6 +26,12 @@ async function addSenior(): Promise<void> {
   await fill('Amount of price 3', '9');
 }
 
+it('moves the focus to the row of a new price', async () => {
+  await open();
+  await tap('Add a price');
+  expect(document.activeElement?.getAttribute('aria-label')).toBe('Name of price 3');
+});
+
 it.each([
   ['an amount', () => fill('Amount of price 2', '6.5'), { categories: [ADULT, { ...CHILD, price: 650 }] }],
   ['a quota', () => fill('Quota of price 1', '30'), { categories: [{ ...ADULT, quota: 30 }, CHILD] }],

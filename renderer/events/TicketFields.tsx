@@ -1,4 +1,4 @@
-import { Plus, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { EventState } from '../../shared/domain/events/events';
 import { sortByDate } from '../../shared/domain/events/eventTimes';
@@ -19,8 +19,8 @@ import {
   toEventForm,
 } from '../features/event-forms/eventForm';
 import { messages, region } from '../messages';
-import { Button, IconButton } from '../ui/Button';
-import { Checkbox, FieldGroup, TextField } from '../ui/fields';
+import { IconButton } from '../ui/Button';
+import { AddRowButton, Checkbox, FieldGroup, TextField } from '../ui/fields';
 import { joinFacts } from '../ui/format';
 import { Fold } from '../ui/layout';
 
@@ -138,13 +138,7 @@ export function TicketFields({ form, currency, event, mistake, children, more, o
             />
           </div>
         ))}
-        {form.categories.length < CATEGORIES_MAX && (
-          <div>
-            <Button icon={Plus} onClick={addCategory}>
-              {texts.addCategory}
-            </Button>
-          </div>
-        )}
+        {form.categories.length < CATEGORIES_MAX && <AddRowButton label={texts.addCategory} onAdd={addCategory} />}
       </FieldGroup>
       <Fold title={texts.more} summary={summary.join(' · ')}>
         {more?.fields}

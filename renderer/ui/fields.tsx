@@ -1,7 +1,9 @@
-import { type LucideIcon, Search } from 'lucide-react';
-import { type ComponentProps, createContext, type ReactNode, useContext, useId } from 'react';
+import { type LucideIcon, Plus, Search } from 'lucide-react';
+import { type ComponentProps, createContext, type MouseEvent, type ReactNode, useContext, useId } from 'react';
+import { flushSync } from 'react-dom';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../../shared/constants';
 import { messages } from '../messages';
+import { Button } from './Button';
 
 export interface Option<V extends string = string> {
   readonly value: V;
@@ -55,6 +57,23 @@ export function FieldGroup({ label, error, children, ...props }: Omit<FieldProps
       <FieldError id={id} error={error} />
       {children}
     </fieldset>
+  );
+}
+
+/** Adds a row to the `FieldGroup` around it, and moves the focus to that row's first field, so that typing goes there. */
+export function AddRowButton({ label, onAdd }: { label: string; onAdd: () => void }) {
+  const addRow = ({ currentTarget }: MouseEvent) => {
+    const fields = currentTarget.closest('fieldset')!.getElementsByTagName('input');
+    const oldFields = new Set(fields);
+    flushSync(onAdd);
+    [...fields].find((field) => !oldFields.has(field))?.focus();
+  };
+  return (
+    <div>
+      <Button icon={Plus} data-opens-keyboard onClick={addRow}>
+        {label}
+      </Button>
+    </div>
   );
 }
 

@@ -18,8 +18,8 @@ function getFocusedField(): HTMLInputElement | null {
  * function hides the keyboard.
  *
  * Touching a field always opens the keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse. Once a
- * physical keyboard has been detected, mouse clicks no longer open it, except in a date field, whose picker it is. A button with
- * `data-opens-keyboard` opens it for the field that it focuses.
+ * physical keyboard has been detected, mouse clicks no longer open it, except in a date field, whose picker it is. A tap on a button with
+ * `data-opens-keyboard` counts as one on the field that it focuses. With the value `always`, it opens the keyboard in any case.
  */
 export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
@@ -35,9 +35,10 @@ export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: H
       const isTouch = pointerType !== 'mouse';
       const activeField = getFocusedField();
       const didOpenDialog = activeField?.closest('dialog')?.contains(target) === false && target.isConnected;
-      const needsKeyboard =
-        target === activeField ? isTouch || !hasPhysicalKeyboard || 'date' in activeField.dataset : isTouch && didOpenDialog;
-      setField(needsKeyboard || target.closest('[data-opens-keyboard]') ? activeField : null);
+      const opener = target.closest<HTMLElement>('[data-opens-keyboard]');
+      const isOnField = activeField !== null && (target === activeField || opener !== null);
+      const needsKeyboard = isOnField ? isTouch || !hasPhysicalKeyboard || 'date' in activeField.dataset : isTouch && didOpenDialog;
+      setField(needsKeyboard || opener?.dataset.opensKeyboard === 'always' ? activeField : null);
     };
     const onKey = ({ key, timeStamp }: KeyboardEvent) => {
       const pauseMs = timeStamp - lastKeyAt;
