@@ -71,7 +71,7 @@ const ALL_FORMS: readonly Form[] = [
     open: (page) => press(page.getByTestId('refunds'), 'Refund').then(() => press(page, /^Refund sale/)),
   },
   { name: 'receipt printer', screen: 'Printing', open: [/^Add a receipt printer/] },
-  { name: 'ticket number', screen: 'Gate', open: ['By number'], enter: (page) => press(page, '7') },
+  { name: 'ticket number', screen: 'Gate', open: ['Number or name'], enter: (page) => press(page, '7') },
   { name: 'new package', screen: 'Events', open: ['Packages', 'New package'] },
   { name: 'new event', screen: 'Events', open: ['New event'] },
   {

@@ -276,12 +276,12 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
       await expectEntry(`Checked inPresale${MEN}`);
     }
     await scanBarcode(page, secret);
-    await expectVerdict('Already usedDo not admitPresale', 'bad');
+    await expectVerdict('Already usedChecked in', 'bad');
     await press(page, /^Undo earlier check-in/, 'Undo scan');
     inside -= 1;
     await expectVerdict('UndonePresale', 'wait');
     await scanBarcode(page, 'A-REFUND1');
-    await expectVerdict('No longer on the listDo not admit', 'bad');
+    await expectVerdict('No longer on the list', 'bad');
   });
 
   await test.step('readers of every speed', async () => {
@@ -292,7 +292,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     await typeAsScanner(page, '04A224B2C35E81\r', {}, 50);
     await expectEntry('Checked inReaders');
     for (const pauseMs of [50, 300]) {
-      // A ticket's number opens the keypad, and the next guest's digits are not appended to it.
+      // A ticket's number is looked up, and the next guest's digits are not appended to it.
       await typeAsScanner(page, '12\r', {}, 300);
       await expect(page.getByTestId('gate-tickets')).toBeVisible();
       await expect.poll(() => page.evaluate(() => String(getSelection()))).toBe('12');
@@ -324,12 +324,12 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     // At this pace, it is a person who types.
     await typeAsScanner(page, '900000002\r', {}, 250);
     await expectEntry('Checked in (manual)');
-    await press(page, 'By number', ...'91235');
+    await press(page, 'Number or name', ...'91235');
     await expectCleanLayout(page, 'student-by-number');
     await press(page, 'Check in');
     await expectEntry('Checked in (manual)');
-    await tapButtons(page, 'By number', 'Letters');
-    await tapButtons(keyboard(page), ...'ka', '123', ...'501', /^Enter/);
+    await tapButtons(page, 'Number or name');
+    await tapButtons(keyboard(page), ...'ka501', /^Enter/);
     await expectEntry('Checked in (manual)');
     await page.getByText('Check out', { exact: true }).click();
     await typeAsScanner(page, swipe('900000003'));
@@ -417,16 +417,16 @@ test('a steward at a cut-off gate, which has slept for a week', NIGHTLY, async (
   await expect(page.getByTestId('gate-events')).toContainText(WOMEN);
   await entryFor.selectOption('women');
 
-  await test.step('who may only scan can’t admit by number, but sees the price', async () => {
+  await test.step('who may only scan can’t admit by number', async () => {
     await signOut(page, 'Maria');
     await signIn(page, 'Sam', '2222');
     await expect(verdict).toContainText('call a manager');
-    await expect(page.getByRole('button', { name: 'By number' })).toBeHidden();
+    await expect(page.getByRole('button', { name: 'Number or name' })).toBeHidden();
     expect(await execute(page, { op: 'admit', ticket: { number: 1 } })).toMatchObject({ reason: 'not_permitted', needs: 'manual' });
     await scanBarcode(page, student);
-    await expect(verdict).toContainText(/Wrong event.*No\. 1 · Adult/);
+    await expect(verdict).toContainText(`Wrong event${MEN}`);
     await typeAsScanner(page, '7100001\r', {}, 200);
-    await expect(verdict).toContainText(/Ticket not checked.*you may only scan/);
+    await expect(verdict).toContainText(/Ticket not checked.*You may only scan/);
     await auditScreen(page, 'typed-by-steward');
     await typeAsScanner(page, '7100001\r', {}, 50);
     await expect(verdict).toContainText('Checked inStudents');
@@ -484,7 +484,7 @@ test('a steward at a cut-off gate, which has slept for a week', NIGHTLY, async (
   await test.step('a guest who may have been added since learns how old the lists are', async () => {
     await scanBarcode(page, '7100002');
     // The date shows, because the last contact was a week ago.
-    await expect(verdict).toContainText(/Do not admit.*its guest lists are as of \w{3}\s\d+, (\d{4}, )?\d+:\d\d/);
+    await expect(verdict).toContainText(/Guest lists as of \w{3}\s\d+, (\d{4}, )?\d+:\d\d/);
     await auditSizes(app, page, 'lists-as-of');
   });
 

@@ -4,8 +4,8 @@ import { formatId } from '../shared/i18n/ticketText';
 import { moreAtNight } from '../shared/testing/depth';
 import { expect, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
-import { goToScreen, openKioskWithShift, resize } from './helpers/clerk';
-import { auditScreen } from './helpers/looks';
+import { goToScreen, openKioskWithShift, resize, scanBarcode } from './helpers/clerk';
+import { auditScreen, TARGET_SIZE_PX } from './helpers/looks';
 import { keyboard, tapButtons } from './helpers/touch';
 
 const CATEGORIES = [
@@ -29,7 +29,8 @@ for (const language of moreAtNight(['en'], ['de']))
     await resize(app, page, 1_024, 600);
     const [verdict, row] = [page.getByTestId('verdict'), page.getByTestId('gate-group')];
 
-    await tapButtons(page, gate.byNumber, ...formatId(sale));
+    expect((await page.locator('.gate-form').boundingBox())!.height).toBe(TARGET_SIZE_PX);
+    await tapButtons(page, gate.byNumberOrName, ...formatId(sale));
     await expect(row).toContainText(`Elm School · ${common.tickets(30)}`);
     await auditScreen(page, 'group-by-number');
     await tapButtons(row, gate.group.part);
@@ -40,9 +41,15 @@ for (const language of moreAtNight(['en'], ['de']))
     await auditScreen(page, 'group-verdict');
     expect((await call(page, 'sale', sale))!.pickedUp).toMatchObject({ by: 'check-in' });
 
-    await tapButtons(page, gate.byNumber, gate.names.button);
+    await tapButtons(page, gate.byNumberOrName);
     await tapButtons(keyboard(page, language), ...'elm');
     await expect(row).toContainText(gate.group.left(20));
+    await scanBarcode(page, 'Elm School');
+    await expect(verdict).toContainText(gate.refusals.bad_code);
+    await expect(page.locator('.gate')).not.toContainText(/Elm School · 30/);
+    await expect(page.getByRole('textbox')).toHaveValue('');
+    await tapButtons(page, gate.byNumberOrName);
+    await tapButtons(keyboard(page, language), ...'elm');
     await expect(row.getByRole('button', { name: gate.group.all(20) })).toBeInViewport({ ratio: 1 });
     await tapButtons(row, gate.group.all(20));
     await expect(page.getByTestId('gate-events')).toContainText(gate.inside('30'));

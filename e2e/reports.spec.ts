@@ -85,7 +85,7 @@ test('Reports says how much came in cash, who got in for free and how many came,
     for (const code of codes.slice(1)) await executeOk(page, { op: 'admit', code });
     await executeOk(page, { op: 'admit', ticket: { event: 'game', number: 1 } });
     const game = page.getByTestId('gate-events').locator('li', { hasText: GAME });
-    await expect(game).toContainText('3 admitted · Student cards: 2 · Adult: 1');
+    await expect(game).toContainText(/3 inside · \d+ sold \+ 3 on lists/);
     const kinds = 'Adult12UCSB Student03Youth (12 and under)01Player guest02Student cardsGuest list23';
     await resize(app, page, 560, 860);
     await auditScreen(page, 'gate-kinds');

@@ -72,7 +72,9 @@ test(
       await auditScreen(page, 'ready without the list');
       await goToScreen(page, 'Gate');
       await scanBarcode(page, '7100001');
-      await expect(page.getByTestId('verdict')).toContainText(/The list Students does not admit to .*playoff.*Guest lists/);
+      await expect(page.getByTestId('verdict')).toContainText('Wrong eventIt is not valid for this event.');
+      await press(page, /^Wrong event/);
+      await expect(page.locator('.gate-row')).toContainText(/The list Students does not admit to .*playoff.*Guest lists/);
       await auditScreen(page, 'refused student');
       await goToScreen(page, 'Sell');
       await scanBarcode(page, '7100001');
@@ -82,7 +84,7 @@ test(
       await press(page, /^Ready for tonight/);
       const checks = page.locator('[data-check=admits]');
       await press(checks.filter({ hasText: 'playoff:' }), 'Yes, admit them');
-      await expect(checks.first()).toContainText('playoff: Students');
+      await expect(checks.filter({ hasText: 'playoff:' })).toContainText('playoff: Students');
       await goToScreen(page, 'Sell');
     });
 

@@ -128,7 +128,7 @@ it('admits each ticket once at the gate, and then refuses it', async () => {
     await see('.verdict-good :is(h2, .verdict-ticket)', ['Checked in', `No. ${number} · Adult`]);
   }
   typeAsScanner(first!.code);
-  await see('.verdict-bad :is(h2, .verdict-order)', ['Already used', 'Do not admit']);
+  await see('.verdict-bad h2', ['Already used']);
   await see('.gate-inside', ['2 inside']);
   expect(takeSounds()).toEqual(['good', 'good', 'wrongTicket']);
 });

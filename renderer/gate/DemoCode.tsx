@@ -4,13 +4,7 @@ import { windowMode } from '../api/queries';
 import { messages } from '../messages';
 
 /** In the demo, names a code of its guest list, because a visitor has none to scan. */
-export function DemoCode({ view, hasEvents }: { view: KioskView; hasEvents: boolean }) {
+export function DemoCode({ view }: { view: KioskView }) {
   const hasList = windowMode() === 'demo' && view.lists.some(({ name, count }) => name === DEMO_LIST.name && count > 0);
-  return (
-    hasList && (
-      <p>
-        {messages.lists.demoCode(DEMO_LIST.code)} {!hasEvents && messages.lists.demoGame}
-      </p>
-    )
-  );
+  return hasList && <p>{messages.lists.demoCode(DEMO_LIST.code)}</p>;
 }

@@ -2,13 +2,12 @@ import { DoorOpen, TriangleAlert, Undo2, Users } from 'lucide-react';
 import { useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { isGateConflict } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { capitalize, formatTimestamp } from '../ui/format';
-import { List, ListRow } from '../ui/List';
+import { formatTimestamp } from '../ui/format';
+import { ConflictsButton } from './Conflicts';
 import type { Gate } from './useGate';
 import type { Scan } from './useScanHistory';
 import { findGroup, findTicket, isUndoable } from './Verdict';
@@ -98,30 +97,6 @@ function UndoButton({ scan, wasTapped, view, busy, onUndo }: UndoButtonProps) {
               onUndo(scanToConfirm);
             }}
           />
-        </Dialog>
-      )}
-    </>
-  );
-}
-
-/** A button that opens the list of tickets wrongly admitted by an offline gate. It is hidden if there are none. */
-function ConflictsButton({ view }: { view: KioskView }) {
-  const [isOpen, setOpen] = useState(false);
-  const conflicts = view.warnings.filter(isGateConflict).map((warning) => capitalize(messages.formatMessage(warning)));
-  if (conflicts.length === 0) return null;
-  return (
-    <>
-      <Button icon={TriangleAlert} kind="danger" onClick={() => setOpen(true)}>
-        {messages.reserve.conflictCount(conflicts.length)}
-      </Button>
-      {isOpen && (
-        <Dialog title={messages.reserve.conflicts} onClose={() => setOpen(false)}>
-          <List className="scroll">
-            {conflicts.map((text) => (
-              <ListRow key={text} title={text} tone="waits" />
-            ))}
-          </List>
-          <DialogActions close={messages.common.close} />
         </Dialog>
       )}
     </>

@@ -5,18 +5,16 @@ import type { EventState } from '../../shared/domain/events/events';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime } from '../api/clock';
 import { useRoute } from '../api/queries';
-import { AttendanceTables, summarizeKinds } from '../features/attendance/AttendanceTables';
+import { AttendanceTables } from '../features/attendance/AttendanceTables';
+import { isCutOff } from '../features/attendance/cutOff';
+import { countTickets, describeTickets } from '../features/attendance/expected';
 import { MissingGates } from '../features/attendance/MissingGates';
-import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
 import { IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
-
-/** The list names this many of the largest kinds of guests. The dialog has them all. */
-const KINDS_IN_LIST = 2;
 
 interface GateAttendanceProps {
   readonly view: KioskView;
@@ -27,14 +25,13 @@ interface GateAttendanceProps {
   readonly children: ReactNode;
 }
 
-/** An event in the gate's list. It says who has come, and has a button that shows the gates and quarter hours too. */
+/** An event in the gate's list. It says how many are inside, and has a button that shows who they are. */
 export function GateAttendance({ view, event, inside, children }: GateAttendanceProps) {
   const texts = messages.attendance;
   const [isOpen, setOpen] = useState(false);
   const { data: attendance = null, error } = useRoute('attendance', event.id);
-  const isStale = isOffline(view) || view.connection === 'cut_off';
+  const isStale = isCutOff(view);
   const missingGates = listMissingGates(view, [{ event: event.id, gates: attendance?.gates }], getSiteTime());
-  const kinds = attendance?.kinds.filter(({ admitted }) => admitted > 0).sort((a, b) => b.admitted - a.admitted) ?? [];
   return (
     <li>
       <div className="gate-event cluster flex-row">
@@ -42,17 +39,16 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
         <span className="numeric">
           <strong className="gate-inside">{messages.gate.inside(formatNumber(inside))}</strong>
           {missingGates.length > 0 && <strong className="text-warn"> · {texts.missing(missingGates.length)}</strong>}
-          <span className="quiet"> · {messages.events.sold(formatNumber(event.sold))}</span>
+          {/* A gate that is cut off admits with tickets whose sales it does not know. */}
+          {inside <= countTickets(event) && (
+            <span className="quiet">
+              {' · '}
+              <span className="gate-expected">{describeTickets(event)}</span>
+            </span>
+          )}
         </span>
       </div>
       <IconButton icon={ChartColumn} label={texts.open} onClick={() => setOpen(true)} />
-      {attendance !== null && attendance.admitted > 0 && (
-        <p className="gate-kinds quiet">
-          {isStale && <span className="text-warn">{texts.stale} · </span>}
-          {texts.admitted(formatNumber(attendance.admitted))} · {summarizeKinds({ ...attendance, kinds: kinds.slice(0, KINDS_IN_LIST) })}
-          {kinds.length > KINDS_IN_LIST && '\u00a0…'}
-        </p>
-      )}
       {isOpen && (
         <Dialog title={event.name} className="gate-attendance" onClose={() => setOpen(false)}>
           <ErrorLine error={error} />

@@ -32,6 +32,7 @@ export function getGateSchedule({ events, site }: KioskView, gateEventId: string
 
 /** Lists the gate's events, each with the number of guests who are inside. */
 export function GateEvents({ view, events }: { readonly view: KioskView; readonly events: readonly EventState[] }) {
+  if (events.length === 0) return null;
   return (
     <ScrollRegion className="gate-events" aria-label={messages.gate.guestsInside}>
       <ul data-testid="gate-events">
@@ -40,7 +41,6 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
             <EventLine event={event} timeZone={view.site.timeZone} />
           </GateAttendance>
         ))}
-        {events.length === 0 && <li className="text-warn">{messages.gate.none}</li>}
       </ul>
     </ScrollRegion>
   );
@@ -51,7 +51,7 @@ function countGuestsInside({ reserve }: KioskView, { id, inside = 0 }: EventStat
   return Math.max(0, inside + (reserve?.inside.find(({ event }) => event === id)?.n ?? 0));
 }
 
-export function EventLine({ event, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
+function EventLine({ event, timeZone }: { readonly event: EventState; readonly timeZone: string }) {
   return (
     <span className="event-line">
       <strong>{event.name}</strong>

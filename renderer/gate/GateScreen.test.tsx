@@ -52,6 +52,11 @@ async function scan(response: Response | Promise<Response>, code = CODE): Promis
   await tap('Submit');
 }
 
+async function lookFor(text: string): Promise<void> {
+  await tap(/^Number/);
+  await fill(/^Number/, text);
+}
+
 describe('the verdict', () => {
   const SIGNALS = {
     admits: { colour: 'good', sounds: ['good'], row: undefined },
@@ -79,15 +84,21 @@ describe('the verdict', () => {
     ['warns', /^Ticket not checked/, refusal('clock_jumped', { said: localized('gate_loading') })],
     ['warns', /^Incomplete, scan again/, refusal('bad_code', { said: localized('code_incomplete') })],
     ['warns', /^Can’t check here .*another gate/, refusal('cannot_check', { said: localized('list_not_here', 'Students') })],
-    ['refuses', /^Already used Do not admit No. 7 Checked in .* kiosk 2 by Ben/, refusal('already_used', { ticket: TICKET, first: STAMP })],
-    ['refuses', /^Refunded ticket Do not admit Refunded .* kiosk 2 by Ben/, refusal('already_void', { undone: STAMP })],
-    ['refuses', /^Replaced ticket Do not admit Replaced .* kiosk 2 by Ben/, refusal('replaced', { replaced: STAMP })],
-    ['refuses', /^Cancelled Do not admit No. 7/, refusal('cancelled', { ticket: TICKET, said: localized('ticket_undone', '4.1') })],
-    ['refuses', /^Wrong event Do not admit Cup .* did not use up/, refusal('wrong_event', { event: 'cup' })],
-    ['refuses', /^Postponed Do not admit/, refusal('postponed')],
-    ['refuses', /^No longer on the list Do not admit Students/, refusal('unlisted', { ticket: LISTED })],
-    ['refuses', /^Code not recognised Do not admit/, refusal('bad_code')],
-    ['refuses', /^Code not recognised Do not admit/, refusal('unknown_sale')],
+    ['refuses', /^Already used Checked in .* kiosk 2 by Ben.$/, refusal('already_used', { ticket: TICKET, first: STAMP })],
+    ['refuses', /^Refunded ticket Refunded .* kiosk 2 by Ben.$/, refusal('already_void', { undone: STAMP })],
+    ['refuses', /^Replaced ticket Only the newest ticket is valid.$/, refusal('replaced', { replaced: STAMP })],
+    [
+      'refuses',
+      /^Cancelled The event is called off.$/,
+      refusal('cancelled', { ticket: TICKET, said: localized('event_cancelled', 'Cup') }),
+    ],
+    ['refuses', /^Wrong event Cup · .*2099/, refusal('wrong_event', { event: 'cup' })],
+    ['refuses', /^Wrong event It is not valid for this event.$/, refusal('wrong_event', { event: 'cup', ticket: LISTED })],
+    ['refuses', /^Postponed Tickets stay valid/, refusal('postponed')],
+    ['refuses', /^No longer on the list It may have been/, refusal('unlisted', { ticket: LISTED })],
+    ['refuses', /^Code not recognised Guest lists as of .* another gate.$/, refusal('bad_code', { listsAsOf: 0 })],
+    ['refuses', /^Code not recognised It may be forged/, refusal('bad_code', { said: localized('ticket_forged', '4.1') })],
+    ['refuses', /^Code not recognised Call a manager.$/, refusal('unknown_sale')],
     ['refuses', /^Entry refused This needs the newest program/, refusal('no_majority', { said: localized('not_yet') })],
     ['refuses', /^Entry refused .*still_checking/, refusal('faulty', { said: localized('still_checking') })],
   ])('%s with %s', async (signal, text, response) => {
@@ -96,16 +107,25 @@ describe('the verdict', () => {
     expect(verdict()).toMatch(text);
     const colour = findAll('.verdict')[0]!.className.replace('verdict verdict-', '');
     expect({ colour, sounds: takeSounds(), row: findAll('.gate-row')[0]!.dataset.tone }).toEqual(SIGNALS[signal]);
-    if (signal !== 'refuses') expect(verdict()).not.toContain('Do not admit');
+    if (!response.ok) expect(findAll('.verdict p')).toHaveLength(1);
     // Only a technical error has a code, and the number of a list's code means nothing to people.
     expect(findAll('.fault-code')).toHaveLength(text.source.includes('still_checking') ? 1 : 0);
     expect(textOf()).not.toContain('791');
   });
 
+  it('leaves the whole reason of a refusal to its row', async () => {
+    await open();
+    await scan(refusal('unknown_sale', { said: localized('sale_lost', '4.1', 7) }));
+    expect(textOf()).not.toContain('lost in a recovery');
+    await tap(/^Code not recognised/);
+    expect(texts('.gate-row p')).toEqual([expect.stringMatching(/^Sale 4-1 was lost in a recovery/)]);
+  });
+
   it('tells the clerk to choose an event if the gate accepts none', async () => {
     await open({ events: EVENTS.slice(1) });
+    expect(verdict()).toMatch(/^No event today/);
     await scan(refusal('wrong_event', { event: 'cup' }));
-    expect(verdict()).toContain('choose its event under “Entry for”');
+    expect(verdict()).toContain('Choose one under “Entry for”');
   });
 
   it.each([
@@ -188,6 +208,14 @@ describe('the settings', () => {
     expect(sent()).toMatchObject([{ action: 'in', gate: 'cup' }]);
   });
 
+  it.each([
+    ['106 inside · 93 sold + 40 on lists', [{ id: LISTED.list, name: 'Students', count: 40, places: 0 }]],
+    ['106 inside', []],
+  ])('never count more guests inside than may come: %s', async (text, lists) => {
+    await open({ events: [makeEvent({ sold: 93, inside: 106, lists })] });
+    expect(texts('.gate-event')).toEqual([`Match ${text}`]);
+  });
+
   it('let the clerk admit a ticket for a later event of the day', async () => {
     vi.setSystemTime('2030-05-01T10:00:00Z');
     await open({ events: [makeEvent({ starts: '2030-05-01T10:00:00Z' }), makeEvent({ id: 'cup', starts: '2030-05-01T20:00:00Z' })] });
@@ -215,7 +243,7 @@ describe('undoing', () => {
   it('asks first after a tap on Check in, which may have been in its place', async () => {
     await open();
     kiosk.answer({ gateTickets: [{ ...TICKET, category: 'Adult', refusal: null }], execute: makeAdmission() });
-    await tap('By number', '7');
+    await lookFor('7');
     await tap(findAll('.gate-tickets .button')[0]!);
     await tap(/^Undo scan/);
     expect([sent().length, textOf()]).toEqual([1, expect.stringContaining('only if nobody went in')]);
@@ -236,10 +264,10 @@ describe('entry by number', () => {
   const OTHER = { ...TICKET, sale: '5.1' };
 
   it.each([
-    ['Check in', ['7'], { number: 7 }, 'Check in', { op: 'admit', action: 'in', ticket: OTHER }],
-    ['Check out', [...'5-2', 'Delete', '1'], { sale: '5.1' }, 'Check out', { op: 'admit', action: 'out', ticket: OTHER }],
-    ['Check in', ['7'], { number: 7 }, 'Details', { op: 'verify', ticket: TICKET }],
-  ])('under “%s”, the keys %j look for %j, and “%s” sends its own row', async (mode, keys, ticket, button, request) => {
+    ['Check in', '7', { number: 7 }, 'Check in', { op: 'admit', action: 'in', ticket: OTHER }],
+    ['Check out', '5-1', { sale: '5.1' }, 'Check out', { op: 'admit', action: 'out', ticket: OTHER }],
+    ['Check in', '7', { number: 7 }, 'Details', { op: 'verify', ticket: TICKET }],
+  ])('under “%s”, %j looks for %j, and “%s” sends its own row', async (mode, text, ticket, button, request) => {
     await open();
     kiosk.answer({
       gateTickets: [
@@ -247,7 +275,8 @@ describe('entry by number', () => {
         { ...OTHER, category: 'Child', refusal: null },
       ],
     });
-    await tap(mode, 'By number', ...keys);
+    await tap(mode);
+    await lookFor(text);
     expect(kiosk.calls('gateTickets').at(-1)).toEqual({ ticket, action: mode === 'Check in' ? 'in' : 'out' });
     expect(texts('.row-text')).toEqual(['No. 7 · Child Match · Sale 5-1 Valid ticket', 'No. 7 · Adult Match · Sale 4-1 Refunded ticket']);
     await tap(button);
@@ -256,7 +285,7 @@ describe('entry by number', () => {
 
   it('needs the permission', async () => {
     await open({ session: makeSession({ clerk: BEN }) });
-    expect(() => control('By number')).toThrow();
+    expect(() => control('Number or name')).toThrow();
     await scan(makeAdmission(), '7');
     expect(textOf()).toContain('You may only scan');
     expect(sent()).toEqual([]);
@@ -268,13 +297,38 @@ it('offers to correct a typed code that is on no list, but never a scanned one',
     lists: [{ id: LISTED.list, name: 'Students', takesPlaces: false, count: 1, cards: [], hasKey: true, isExpired: false, events: [] }],
   });
   kiosk.answer({ execute: refusal('bad_code'), gateTickets: [] });
-  await tap('By number');
-  await fill(messages.gate.lists.label, 'kb59993');
+  await lookFor('kb59993');
   await tap('Check in', 'Correct it');
   expect(findAll('.gate-code input')[0]).toHaveProperty('value', 'kb59993');
   await tap('Cancel');
   await scan(refusal('bad_code'));
   expect(textOf()).not.toContain('Correct it');
+});
+
+it('does not search, keep or show a scan that matches nothing', async () => {
+  await open();
+  await scan(refusal('bad_code', { said: localized('code_unreadable') }), 'Elm School');
+  await tap(/^Code not recognised/, 'Number or name');
+  expect([kiosk.calls('gateGroups'), kiosk.calls('gateTickets')]).toEqual([[], []]);
+  expect(document.body.innerHTML).not.toContain('Elm');
+});
+
+it('has a table of the conflicts', async () => {
+  const warnings = [
+    localized('note_admitted_twice', 7, 'Match', '4.1', 1, '7:01', 2, '7:02'),
+    localized('note_admitted_invalid', 8, 'Match', '4.1', 2, '7:03'),
+    localized('note_guest_twice', 'Students', 'Cup', 3, '7:04', 1, '7:05'),
+    localized('note_guest_invalid', 'Students', 'Cup', 3, '7:06'),
+  ];
+  await open({ warnings });
+  await tap('4 conflicts');
+  expect(texts('tr')).toEqual([
+    'Ticket Conflict Admitted Again',
+    'No. 7 · Sale 4-1 Match Used twice Kiosk 1 7:01 Kiosk 2 7:02',
+    'No. 8 · Sale 4-1 Match Not valid Kiosk 2 7:03 –',
+    'Students Cup Used twice Kiosk 3 7:04 Kiosk 1 7:05',
+    'Students Cup Not valid Kiosk 3 7:06 –',
+  ]);
 });
 
 it.each([true, false])('is ready to scan without a majority, unless it is barred (%s)', async (isGateBarred) => {

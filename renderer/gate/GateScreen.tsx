@@ -1,4 +1,4 @@
-import { Hash, Keyboard, ScanLine, X } from 'lucide-react';
+import { ScanLine, Search, X } from 'lucide-react';
 import type { SyntheticEvent } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
@@ -7,7 +7,7 @@ import { ALL, EventFilter } from '../input/filters';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
+import { HidesLabels, SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { listChoosableEvents } from './chosenEvent';
@@ -15,7 +15,7 @@ import { DemoCode } from './DemoCode';
 import { GateActions } from './GateActions';
 import { GateEvents } from './GateEvents';
 import { GateWait, mustWait } from './GateWait';
-import { ManualEntry, offersGroups, parseTicketNumber } from './ManualEntry';
+import { ManualEntry, nameManualEntry, parseTicketNumber } from './ManualEntry';
 import { DelayedScans, RecentScans } from './ScanLists';
 import { type Gate, useGate } from './useGate';
 import { findTicket, isWait, ResponseVerdict, Verdict } from './Verdict';
@@ -23,12 +23,12 @@ import { findTicket, isWait, ResponseVerdict, Verdict } from './Verdict';
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
 export function GateScreen({ view }: { view: KioskView }) {
   const gate = useGate(view);
-  const { isManual, text, setText, mode, chosenEvent, events, recentScans, choose, action } = gate;
+  const { isManual, text, mode, chosenEvent, events, recentScans, choose, action } = gate;
   return (
     <div className="page gate">
       <GateForm view={view} gate={gate} />
       {isManual ? (
-        <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={chosenEvent} view={view} onChoose={choose} />
+        <ManualEntry text={text} mode={mode} gateEventId={chosenEvent} view={view} onChoose={choose} />
       ) : (
         <div className="gate-columns">
           <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
@@ -39,7 +39,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             <ScrollRegion className="gate-earlier stack-wide scroll">
               <GateActions view={view} gate={gate} />
               <DelayedScans view={view} />
-              <RecentScans scans={recentScans} view={view} />
+              <RecentScans scans={recentScans} view={view} events={events} />
             </ScrollRegion>
           </div>
         </div>
@@ -54,11 +54,10 @@ interface PartProps {
   readonly gate: Gate;
 }
 
-/** The field for a code or a number, and the gate's settings. */
+/** One row with the field for a code, a number or a name, and the gate's settings. */
 function GateForm({ view, gate }: PartProps) {
   const { field, text, editText, isManual, resetInput, enterTyped, mayType, mode, modes, setMode, chosenEvent, chooseEvent } = gate;
-  const hasLists = view.lists.length > 0;
-  const takesLetters = isManual && mayType && (hasLists || offersGroups(mode));
+  const label = isManual ? nameManualEntry(mode) : messages.gate.code;
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
     void enterTyped({ code: text });
@@ -67,10 +66,11 @@ function GateForm({ view, gate }: PartProps) {
     <form className="gate-form cluster" onSubmit={submit}>
       <SearchBox
         className="gate-code"
-        label={isManual ? messages.gate[takesLetters ? (hasLists ? 'lists' : 'names') : 'manual'].label : messages.gate.code}
+        aria-label={label}
+        placeholder={label}
         ref={field}
-        icon={isManual ? Hash : ScanLine}
-        inputMode={takesLetters ? 'text' : 'decimal'}
+        icon={isManual ? Search : ScanLine}
+        data-keys="mixed"
         maxLength={CODE_LENGTH_MAX}
         value={text}
         onValue={editText}
@@ -82,19 +82,15 @@ function GateForm({ view, gate }: PartProps) {
       />
       {/* The on-screen keyboard's Enter presses this. */}
       <button type="submit" hidden />
-      {takesLetters && (
-        <Button icon={Keyboard} data-opens-keyboard onClick={() => field.current?.focus()}>
-          {hasLists ? messages.gate.lists.letters : messages.gate.names.button}
-        </Button>
-      )}
       {isManual ? (
-        <Button icon={X} onClick={ignoreDoubleTap(() => resetInput(null))}>
+        // As another element, it does not inherit the tap that opens the keyboard.
+        <Button key="cancel" icon={X} onClick={ignoreDoubleTap(() => resetInput(null))}>
           {messages.common.cancel}
         </Button>
       ) : text.trim() === '' ? (
         mayType && (
-          <Button icon={Hash} onClick={ignoreDoubleTap(() => resetInput(gate.mistyped))}>
-            {gate.mistyped ? messages.gate.correct : messages.gate.byNumber}
+          <Button key="manual" data-opens-keyboard="always" onClick={ignoreDoubleTap(() => resetInput(gate.mistyped))}>
+            {gate.mistyped ? messages.gate.correct : nameManualEntry(mode)}
           </Button>
         )
       ) : (
@@ -104,15 +100,17 @@ function GateForm({ view, gate }: PartProps) {
       )}
       {!isManual && (
         <div className="gate-settings cluster">
-          <SegmentedControl
-            label={messages.gate.mode}
-            value={mode}
-            options={toOptions(modes, messages.gate.modes)}
-            onChange={(next) => {
-              setMode(next);
-              field.current?.focus();
-            }}
-          />
+          <HidesLabels.Provider value>
+            <SegmentedControl
+              label={messages.gate.mode}
+              value={mode}
+              options={toOptions(modes, messages.gate.modes)}
+              onChange={(next) => {
+                setMode(next);
+                field.current?.focus();
+              }}
+            />
+          </HidesLabels.Provider>
           <EventFilter
             label={messages.gate.events}
             all={messages.gate.current}
@@ -129,11 +127,11 @@ function GateForm({ view, gate }: PartProps) {
 
 /** Shows the verdict on the last scan, or else what the gate is waiting for. */
 function LastResult({ view, gate }: PartProps) {
-  const { result, events, isReading, action, mayType, resetInput, undo } = gate;
+  const { result, events, resetInput, undo } = gate;
   const shownTicket = result && findTicket(result.response);
   const { data: category } = useQuery({
     ...routeQuery('ticketCategory', { sale: shownTicket?.sale ?? '', event: shownTicket?.event ?? '', number: shownTicket?.number ?? 0 }),
-    enabled: shownTicket?.sale !== undefined,
+    enabled: result?.response.ok === true && shownTicket?.sale !== undefined,
   });
   if (mustWait(view) && (result === undefined || isWait(result.response)))
     return <GateWait view={view} onAnswer={() => resetInput(null)} />;
@@ -157,18 +155,19 @@ function LastResult({ view, gate }: PartProps) {
         <p>{capitalize(messages.notSelling(cause, view.kiosk.id))}.</p>
       </Verdict>
     );
-  const [idleTitle, idleText] = describeIdleState(isReading, action.busy, mayType);
+  const [idleTitle, idleText] = describeIdleState(gate);
   return (
     <Verdict tone="wait" title={idleTitle}>
       <p>{idleText}</p>
-      <DemoCode view={view} hasEvents={events.length > 0} />
+      <DemoCode view={view} />
     </Verdict>
   );
 }
 
 /** Returns the title and text to show while there is no scan result. */
-function describeIdleState(isReading: boolean, isBusy: boolean, mayType: boolean): [title: string, text: string] {
+function describeIdleState({ isReading, action, events, mayType }: Gate): [title: string, text: string] {
   if (isReading) return [messages.gate.reading, messages.gate.readingText];
-  if (isBusy) return [messages.actions.checking, messages.result.sellingHint];
+  if (action.busy) return [messages.actions.checking, messages.result.sellingHint];
+  if (events.length === 0) return [messages.gate.none, messages.gate.noneText];
   return [messages.gate.ready, mayType ? messages.gate.readyText : messages.gate.scanOnlyText];
 }

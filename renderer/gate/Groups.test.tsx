@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { GateGroup } from '../../shared/api/gateGroups';
 import type { KioskView } from '../../shared/api/service';
-import { messages } from '../messages';
 import { control, fill, isDisabled, kiosk, makeAdmission, makeEvent, makeRefusal, makeView, render, tap, textOf, texts } from '../testing';
 import { GateScreen } from './GateScreen';
 import { KeptScansContext } from './useScanHistory';
@@ -27,9 +26,14 @@ function open(groups: readonly GateGroup[], fields: Partial<KioskView> = {}) {
   );
 }
 
+async function lookFor(text: string): Promise<void> {
+  await tap('Number or name');
+  await fill('Number or name', text);
+}
+
 it('admits all of a sale with one tap', async () => {
   await open([CLASS]);
-  await tap('By number', ...'4-1');
+  await lookFor('4-1');
   expect(texts('.row-text')).toEqual(['Sale 4-1 · 30 tickets Match 28 × Student: check ID']);
   await tap('Check in all 30');
   expect(sent()).toEqual([{ op: 'admit', action: 'in', ticket: TICKET }]);
@@ -39,7 +43,7 @@ it('says whose guest each namesake is, and names the guest in the verdict', asyn
   const namesakes = ['Kim', 'Sam'].map((host, index) => ({ ...CLASS, sale: `4.${index + 1}`, valid: 30 - index, name: 'Ann Lee', host }));
   await open(namesakes);
   kiosk.answer({ execute: { ...PART, guest: { name: 'Ann Lee', host: 'Sam' } } });
-  await tap('By number', ...'4-1');
+  await lookFor('4-1');
   expect(texts('.row-text')).toEqual(['Kim', 'Sam'].map((host) => expect.stringContaining(`Guest of ${host}`)));
   await tap('Check in all 29');
   expect(texts('.verdict')).toEqual([expect.stringContaining('Ann Lee · Guest of Sam')]);
@@ -47,7 +51,8 @@ it('says whose guest each namesake is, and names the guest in the verdict', asyn
 
 it('admits a count, says how many and who needs an ID, and undoes them together', async () => {
   await open([CLASS]);
-  await tap('By number', ...'4-1', /^Only some/, '3', '1');
+  await lookFor('4-1');
+  await tap(/^Only some/, '3', '1');
   expect(isDisabled('Check in')).toBe(true);
   await tap('Delete', 'Check in');
   expect(texts('.verdict')).toEqual(['3 checked in 2 × Student: check ID No. 1-3 · 27 still to come Match · Sale 4-1']);
@@ -60,17 +65,17 @@ it('offers no undo for a group that was refused, and no button for one that is u
   await open([CLASS]);
   const first = { kiosk: 2, clerk: 'ben', at: 0, slot: 5 };
   kiosk.answer({ execute: makeRefusal('admit', 'already_used', { ticket: { ...TICKET, number: 1 }, first }) });
-  await tap('By number', ...'4-1', 'Check in all 30');
+  await lookFor('4-1');
+  await tap('Check in all 30');
   expect(isDisabled('Undo scan')).toBe(true);
   kiosk.answer({ gateGroups: [{ ...CLASS, sale: '5.1', valid: 0, idChecks: [], refusal: 'already_used' }] });
-  await tap('By number', ...'5-1');
+  await lookFor('5-1');
   expect(texts('.gate-tickets .list-row')).toEqual(['Sale 5-1 · 30 tickets Match Already used']);
 });
 
 it('lists the pick-ups of a name, also after Enter, and admits the one that is tapped', async () => {
   await open([{ ...CLASS, name: 'Elm School', valid: 1, idChecks: [], replacements: [1] }]);
-  await tap('By number');
-  await fill(messages.gate.names.label, 'elm');
+  await lookFor('elm');
   await tap(document.querySelector<HTMLElement>('.gate-form [type="submit"]')!);
   expect([kiosk.calls('gateGroups').at(-1), sent()]).toEqual([{ name: 'elm' }, []]);
   expect(texts('.row-text')).toEqual(['Elm School · 30 tickets Match · Sale 4-1 1 still to come The paper must say REPLACEMENT 1']);
@@ -80,14 +85,15 @@ it('lists the pick-ups of a name, also after Enter, and admits the one that is t
 
 it('has no groups and no names for an exit', async () => {
   await open([CLASS]);
-  await tap('Check out', 'By number', ...'4-1');
-  expect(() => control('By name')).toThrow();
+  await tap('Check out', 'Number');
+  for (const text of ['4-1', 'elm']) await fill('Number', text);
   expect(kiosk.calls('gateGroups')).toEqual([]);
 });
 
 it('admits nobody under Verify only', async () => {
   await open([CLASS]);
-  await tap('Verify only', 'By number', ...'4-1');
+  await tap('Verify only');
+  await lookFor('4-1');
   expect(textOf()).toContain('30 tickets');
   expect(() => control('Check in all 30')).toThrow();
 });

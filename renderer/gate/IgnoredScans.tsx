@@ -20,8 +20,9 @@ import { joinFacts } from '../ui/format';
 import type { RowAction } from '../ui/List';
 import { findChosenEvent } from './chosenEvent';
 import { getGateSchedule } from './GateEvents';
+import { findListRemedy } from './refusalText';
 import { REPEAT_WINDOW_MS } from './useRepeats';
-import { findIdPrompt, findListRemedy, findTicket, formatTicket, formatVerdictTitle, getVerdictTone, SOUNDS } from './Verdict';
+import { findIdPrompt, findTicket, formatTicket, formatVerdictTitle, getVerdictTone, SOUNDS } from './Verdict';
 
 /** The check-in of a code. It is kept until a moment after its response, because a scanner may read the code again. */
 interface CheckIn {

@@ -8,7 +8,6 @@ import { LIST_CODE_PATTERN } from '../../shared/domain/gate/listCodes';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery } from '../api/queries';
 import { isOffline } from '../features/stock/offline';
-import { Keypad } from '../input/Keypad';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { List, ListRow } from '../ui/List';
@@ -34,6 +33,10 @@ export function offersGroups(mode: GateMode): boolean {
   return mode !== 'out';
 }
 
+export function nameManualEntry(mode: GateMode): string {
+  return offersGroups(mode) ? messages.gate.byNumberOrName : messages.gate.byNumber;
+}
+
 /** Returns typed text if it may be a name, and otherwise undefined. */
 export function parseName(text: string): string | undefined {
   const name = text.trim();
@@ -42,7 +45,6 @@ export function parseName(text: string): string | undefined {
 
 interface ManualEntryProps {
   readonly text: string;
-  readonly onTextChange: (text: string) => void;
   readonly mode: GateMode;
   /** The id of the gate's event, or null for the events that are on. */
   readonly gateEventId: string | null;
@@ -54,7 +56,7 @@ interface ManualEntryProps {
  * Lets the clerk type a number or a name in place of a scan. It lists the matching groups, and then the tickets, valid ones first. This is
  * not a dialog, because an open dialog would block scanning.
  */
-export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onChoose }: ManualEntryProps) {
+export function ManualEntry({ text, mode, gateEventId, view, onChoose }: ManualEntryProps) {
   const texts = messages.gate.manual;
   const ticket = parseTicketNumber(text);
   const isPermitted = hasAccess(view.session, ['manual']);
@@ -82,12 +84,7 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
   const hasRows = (groups?.length ?? 0) + (tickets?.length ?? 0) > 0;
   return (
     <div className="gate-manual">
-      <h2 className="visually-hidden">{messages.gate.byNumber}</h2>
-      <Keypad
-        onDigit={(digit) => onTextChange(text + digit)}
-        onErase={() => onTextChange(text.slice(0, -1))}
-        cornerKey={{ label: '-', isCharacter: true, onPress: () => onTextChange(/[^-]$/.test(text) ? `${text}-` : text) }}
-      />
+      <h2 className="visually-hidden">{nameManualEntry(mode)}</h2>
       <ScrollRegion className="gate-tickets stack scroll" aria-label={texts.title} data-testid="gate-tickets">
         {hasRows && <p className="hint">{name === undefined ? texts.compare : names.compare}</p>}
         <List>
@@ -110,7 +107,7 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
           </List>
         )}
         {!mayBeListed && ticket === null && name === undefined && (
-          <EmptyState title={texts.title} hint={hasGroups ? `${texts.hint} ${names.hint}` : texts.hint} />
+          <EmptyState title={texts.title} hint={hasGroups ? names.hint : texts.hint} />
         )}
         {name !== undefined && groups?.length === 0 && <p className="hint">{`${names.none}. ${explainNone(names.noneHint)}`}</p>}
         {!mayBeListed && tickets?.length === 0 && <EmptyState title={texts.none} hint={explainNone(noneHint)} />}

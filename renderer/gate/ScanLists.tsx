@@ -1,5 +1,6 @@
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events/events';
 import { describeIdCheck } from '../../shared/i18n/checkInText';
 import { ClearAll } from '../features/actions/ClearAll';
 import { acknowledge, useUnwatchedActions } from '../features/actions/useAction';
@@ -8,12 +9,14 @@ import { messages } from '../messages';
 import { formatTime } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section } from '../ui/layout';
+import { explainRefusal } from './refusalText';
 import type { Scan } from './useScanHistory';
 import { findGuest, findIdPrompt, findTicket, formatGroup, formatGuest, formatTicket, formatVerdictTitle, getVerdictLook } from './Verdict';
 
 const ROW_TONES: Readonly<Record<string, 'waits' | 'bad'>> = { warn: 'waits', bad: 'bad' };
 
-export function RecentScans({ scans, view }: { scans: readonly Scan[]; view: KioskView }) {
+/** The row of a refusal opens with the whole reason, for which the verdict has no room. */
+export function RecentScans({ scans, view, events }: { scans: readonly Scan[]; view: KioskView; events: readonly EventState[] }) {
   const unreportedCount = view.reserve?.scans ?? 0;
   return (
     <Section
@@ -39,7 +42,9 @@ export function RecentScans({ scans, view }: { scans: readonly Scan[]; view: Kio
                 .filter(Boolean)
                 .join(' · ')}
               value={<span className="quiet">{formatTime(at, view.site.timeZone)}</span>}
-            />
+            >
+              {!response.ok && <p>{explainRefusal(response, view, events)}</p>}
+            </ListRow>
           );
         })}
       </List>

@@ -5,15 +5,13 @@ import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events/events';
 import type { GroupOutcome, NamedGuest } from '../../shared/domain/gate/groups';
-import { isSeasonList } from '../../shared/domain/gate/listEvents';
 import { describeAdmission, describeIdCheck, formatNumbers } from '../../shared/i18n/checkInText';
-import { getSiteTime } from '../api/clock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
-import { formatShortDateTime, joinFacts } from '../ui/format';
-import { EventLine } from './GateEvents';
+import { joinFacts } from '../ui/format';
+import { summarizeRefusal } from './refusalText';
 
 type Tone = 'good' | 'bad' | 'warn' | 'wait';
 /** Green is only for a guest who may walk in. An ID check is amber, so that it is not overlooked, and what admits nobody is blue. */
@@ -145,6 +143,11 @@ export function findRefusalTitle(reason: Refusal['reason']): string | null {
   return titles[reason === 'unknown_sale' ? 'bad_code' : reason] ?? null;
 }
 
+/** Whether a refusal is about the ticket or its scan. Any other has a technical cause, whose message is shown in full. */
+function isAboutTicket(refusal: Refusal): boolean {
+  return (findUncheckedTitle(refusal) ?? findRefusalTitle(refusal.reason)) !== null;
+}
+
 /** Whether there is something to undo: either this scan or, if the ticket was already used, the earlier scan that used it. */
 export function isUndoable(response: Response): boolean {
   // An exit is undone by an entry, which would use up a ticket that nobody has used.
@@ -167,12 +170,17 @@ interface ResponseVerdictProps {
   readonly onNoId?: (() => void) | undefined;
 }
 
-/** Shows the result of a scan. From top to bottom: the verdict, an instruction for the clerk, the ticket number, and the details. */
+/** Shows the result of a scan. A refusal has one line below its title. Any other has an instruction, the ticket's number and the details. */
 export function ResponseVerdict({ response, view, events, isEntry, isRepeat, category, onNoId }: ResponseVerdictProps) {
   const title = isRepeat ? messages.gate.repeated[isEntry ? 'in' : 'out'] : formatVerdictTitle(response);
+  if (!response.ok)
+    return (
+      <Verdict tone={getVerdictTone(response)} title={title}>
+        <p>{isAboutTicket(response) ? summarizeRefusal(response, view, events) : <ErrorText error={refusalError(response)} />}</p>
+      </Verdict>
+    );
   const idPrompt = findIdPrompt(response);
   const ticket = findTicket(response);
-  const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null && findUncheckedTitle(response) === null;
   const group = findGroup(response);
   const guest = formatGuest(findGuest(response));
   const guestLine = guest !== undefined && <p className="semibold">{guest}</p>;
@@ -187,7 +195,6 @@ export function ResponseVerdict({ response, view, events, isEntry, isRepeat, cat
     );
   return (
     <Verdict tone={getVerdictTone(response)} title={idPrompt ?? title} look={getVerdictLook(response)}>
-      {isDenied && <p className="verdict-order">{messages.gate.doNotAdmit}</p>}
       {isRepeat && isEntry && <p className="verdict-ticket">{messages.gate.oneGuest}</p>}
       {ticket !== undefined && (
         <p className="verdict-ticket">
@@ -196,12 +203,7 @@ export function ResponseVerdict({ response, view, events, isEntry, isRepeat, cat
         </p>
       )}
       {guestLine}
-      {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, events }} />}
-      {!response.ok && response.listsAsOf !== undefined && (
-        <p className="verdict-detail verdict-as-of semibold">
-          {messages.gate.lists.asOf(formatShortDateTime(response.listsAsOf, view.site.timeZone, getSiteTime()))}
-        </p>
-      )}
+      <AdmissionDetails response={response} view={view} />
       {idPrompt !== null && response.op === 'admit' && onNoId && (
         <Button icon={Undo2} onClick={ignoreDoubleTap(onNoId)}>
           {messages.gate.noId}
@@ -226,43 +228,4 @@ function AdmissionDetails({ response, view }: Pick<ResponseVerdictProps, 'respon
       {note && <p className="verdict-detail">{note}</p>}
     </>
   );
-}
-
-/** Returns the remedy if a code was refused because its season's list lacks the gate's events, or null. */
-export function findListRemedy({ reason, ticket }: Refusal, { lists }: KioskView, events: readonly EventState[]): string | null {
-  const list = lists.find(({ id }) => id === ticket?.list);
-  if (reason !== 'wrong_event' || list === undefined || !isSeasonList(list) || events.length === 0) return null;
-  return messages.gate.lists.otherEvent(list.name, events.map(({ name }) => name).join(', '));
-}
-
-function RefusalDetails({ response, view, events }: { readonly response: Refusal } & Pick<ResponseVerdictProps, 'view' | 'events'>) {
-  const { timeZone } = view.site;
-  const remedy = findListRemedy(response, view, events);
-  if (remedy !== null) return <p>{remedy}</p>;
-  const otherEvent = view.events.find(({ id }) => id === response.event);
-  if (otherEvent !== undefined)
-    return (
-      <>
-        <p>
-          <EventLine event={otherEvent} timeZone={timeZone} />
-        </p>
-        <p className="verdict-detail">{events.length > 0 ? messages.gate.notUsedUp : messages.gate.chooseEvent}</p>
-      </>
-    );
-  const stamp = response.first ?? response.undone ?? response.replaced;
-  if (stamp === undefined) {
-    const error = refusalError(response);
-    // An invalid ticket is not a technical error, so don't show an error code for it.
-    return (
-      <p>
-        <ErrorText
-          error={(findUncheckedTitle(response) ?? findRefusalTitle(response.reason)) === null ? error : { ...error, code: null }}
-        />
-      </p>
-    );
-  }
-  const describe: typeof messages.gate.checkedInText =
-    messages.gate[response.first ? 'checkedInText' : response.undone ? 'refundedText' : 'replacedText'];
-  const clerkName = findName(view.session.clerks, stamp.clerk);
-  return <p>{describe(formatShortDateTime(stamp.at, timeZone, getSiteTime()), stamp.kiosk, clerkName, response.first?.manual)}</p>;
 }

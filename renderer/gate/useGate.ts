@@ -37,11 +37,11 @@ function useGateSettings(view: KioskView) {
 /** Holds the field that takes codes and numbers. `clearResult` is called whenever its text is changed or reset. */
 function useGateInput(clearResult: () => void) {
   const [text, setText] = useState('');
-  /** Whether the clerk is entering a ticket number by hand. The keypad is then shown in place of the result. */
+  /** Whether the clerk is typing a number or a name. Its matches are then shown in place of the result. */
   const [isManual, setManual] = useState(false);
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
-  /** Clears the result and resets the input field. If `number` is not null, the keypad opens, prefilled with `number`. */
+  /** Clears the result and resets the input field. If `number` is not null, *Number or name* opens with it. */
   const resetInput = (number: string | null) => {
     clearResult();
     setText(number ?? '');
@@ -52,7 +52,7 @@ function useGateInput(clearResult: () => void) {
     setText(value);
     clearResult();
   };
-  return { field, text, isManual, setText, editText, resetInput };
+  return { field, text, isManual, editText, resetInput };
 }
 
 /** Takes the tickets that are scanned or typed at the gate, sends them to the kiosk, and holds their outcomes. */
@@ -81,7 +81,7 @@ export function useGate(view: KioskView) {
     const fields = { ...ticket, ...scope };
     const outcome = scanMode === 'verify' ? send({ op: scanMode, ...fields }) : action.run({ op: 'admit', action: scanMode, ...fields });
     void showOutcome(ticket, scanMode !== 'out', outcome);
-    // What was typed at *By number* and not found can be corrected there.
+    // What was typed at *Number or name* and not found can be corrected there.
     if (isManual && ticket.manual && ticket.code) void outcome.then((response) => setLastTyped({ response, code: ticket.code! }));
   };
   /** Like `scan`, for a button. */
@@ -89,12 +89,12 @@ export function useGate(view: KioskView) {
     setTappedTicket(ticket);
     scan(ticket, ...rest);
   };
-  /** Whether a number that is as long as a code is meant for *By number*: it has tickets, and is a sale's or was typed there. */
-  const isForKeypad = async (ticket: ManualTicketRef) => {
+  /** Whether a number that is as long as a code is meant for *Number or name*: it has tickets, and is a sale's or was typed there. */
+  const isListedNumber = async (ticket: ManualTicketRef) => {
     if (!mayType || (!isManual && ticket.sale === undefined)) return false;
     return (await call('gateTickets', { ticket, action: mode === 'out' ? mode : 'in', ...gateField }).catch(() => [])).length > 0;
   };
-  /** Whether text that was typed at *By number* is a name with sales, which are then listed. */
+  /** Whether text that was typed at *Number or name* is a name with sales, which are then listed. */
   const isListedName = async (name: string) => (await call('gateGroups', { name, ...gateField }).catch(() => [])).length > 0;
   /** Takes what a person has typed, or a reader that is as slow. */
   const enterTyped = async (typed: ScannedCode) => {
@@ -102,7 +102,7 @@ export function useGate(view: KioskView) {
     const number = parseTicketNumber(code);
     // The next guest's keys must replace this text.
     field.current?.select();
-    if (number !== null && (code.length < LIST_CODE_LENGTH_MIN || (await isForKeypad(number)))) return resetInput(code);
+    if (number !== null && (code.length < LIST_CODE_LENGTH_MIN || (await isListedNumber(number)))) return resetInput(code);
     if (code === '') return;
     const name = isManual && mayType && offersGroups(mode) ? parseName(code) : undefined;
     if (name !== undefined && (view.lists.length === 0 ? !TICKET_PATTERN.test(code) : await isListedName(name))) return resetInput(code);

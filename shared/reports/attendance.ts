@@ -16,7 +16,7 @@ export function nameGuestKind(guest: GuestKind, messages: Catalogue): string {
 }
 
 /** Returns who came in one line, the largest kind first, such as "Students: 310 · Adult: 120". */
-export function summarizeKinds({ kinds }: Attendance, { messages, number }: Pick<ReportText, 'messages' | 'number'>): string {
+function summarizeKinds({ kinds }: Attendance, { messages, number }: Pick<ReportText, 'messages' | 'number'>): string {
   const present = kinds.filter(({ admitted }) => admitted > 0).sort((a, b) => b.admitted - a.admitted);
   return present.map((row) => `${nameGuestKind(row, messages)}:\u00a0${number(row.admitted)}`).join('\u00a0· ');
 }

@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '../../../shared/constants';
 import { toWallClock } from '../../../shared/domain/day';
 import type { Attendance } from '../../../shared/domain/gate/attendance';
-import { nameGuestKind, summarizeKinds as summarize } from '../../../shared/reports/attendance';
+import { nameGuestKind } from '../../../shared/reports/attendance';
 import { messages } from '../../messages';
 import { formatHour, formatNumber } from '../../ui/format';
 import { Noted, Table } from '../../ui/Table';
@@ -64,8 +64,4 @@ function groupByHour(quarters: Attendance['quarters'], timeZone: string): [numbe
 /** Formats a count, or a dash if there is none. */
 function formatCount(n: number | null): string {
   return n === null ? '–' : formatNumber(n);
-}
-
-export function summarizeKinds(day: Attendance): string {
-  return summarize(day, { messages, number: formatNumber });
 }

@@ -15,6 +15,7 @@ const LAYERS = {
   àé: () => 'áàâäãåçéèê ëíîïłñóôöõ øßšşúùüýž',
 } as const;
 type Layer = keyof typeof LAYERS;
+const SIGNS = '/:=()[]&@* .,?!\'"_+# $%<>|~^';
 
 /** The on-screen keyboard for all text and date fields of a page. */
 export function ScreenKeyboard() {
@@ -30,8 +31,7 @@ export function ScreenKeyboard() {
     const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
     focusField(fields[fields.indexOf(field) + 1] ?? null);
   };
-  const CharacterKeys = field.autocapitalize === 'characters' ? CodeKeys : TextKeys;
-  const Keys = field.dataset.date === undefined ? CharacterKeys : DateKeys;
+  const Keys = chooseLayout(field);
   return createPortal(
     // biome-ignore lint/a11y/useKeyWithClickEvents: the handlers only keep the focus in the field and the keyboard open
     <section
@@ -49,6 +49,12 @@ export function ScreenKeyboard() {
     // together with the dialog.
     field.closest('dialog') ?? field.closest('form, .page') ?? document.body,
   );
+}
+
+function chooseLayout({ dataset, autocapitalize }: HTMLInputElement) {
+  if (dataset.date !== undefined) return DateKeys;
+  if (dataset.keys === 'mixed') return MixedKeys;
+  return autocapitalize === 'characters' ? CodeKeys : TextKeys;
 }
 
 /** Whether the next letter should be a capital. This is the case at the start of each word in a field with `autocapitalize="words"`. */
@@ -81,6 +87,30 @@ function CodeKeys({ field, children }: { field: HTMLInputElement; children: Reac
       </div>
       <div>
         {bottomRow}
+        {children}
+      </div>
+    </>
+  );
+}
+
+/** The layout for a field that takes a number or a name, whatever its case. Signs can take the place of the letters. */
+function MixedKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
+  const [hasSigns, setHasSigns] = useState(false);
+  const [digits, topRow, middleRow, bottomRow] = `1234567890- ${hasSigns ? SIGNS : messages.keyboard.letters.replace(/[^\p{L} ]/gu, '')}`
+    .split(' ')
+    .map((row) => [...row].map((name) => <Key key={name} name={name} onPress={() => editField(field, 'insertText', name)} />));
+  return (
+    <>
+      <div>{digits}</div>
+      <div>{topRow}</div>
+      <div>
+        {middleRow}
+        <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => editField(field, 'delete')} />
+      </div>
+      <div>
+        <Key name="#+" pressed={hasSigns} onPress={() => setHasSigns(!hasSigns)} />
+        {bottomRow}
+        <Key name={messages.keyboard.space} icon={<Space />} onPress={() => editField(field, 'insertText', ' ')} />
         {children}
       </div>
     </>

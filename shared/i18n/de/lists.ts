@@ -132,5 +132,4 @@ export const lists: Catalogue['lists'] = {
   erased: (name) => `${name} wurde gelöscht.`,
   places: (count) => `${count} für Listen`,
   demoCode: (code) => `Oder einen Code aus dem Vorverkauf probieren: ${code} tippen und Enter drücken.`,
-  demoGame: 'Zuerst unter „Scannen für“ ein Spiel wählen.',
 };

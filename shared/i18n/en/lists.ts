@@ -127,5 +127,4 @@ export const lists = {
   erased: (name: string) => `${name} was erased.`,
   places: (count: string) => `${count} for lists`,
   demoCode: (code: string) => `Or try a code of the online presale: type ${code} and press Enter.`,
-  demoGame: 'First choose a game under Entry for.',
 };
