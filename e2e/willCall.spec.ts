@@ -82,8 +82,8 @@ test('a sale is picked up at another window, and two windows that hand one over 
   await other.reload();
   await goToScreen(other, 'Will-call');
   await expect(other.locator('.pick-up')).toHaveText([
+    /^Grundschule.*Aushändigen/,
     /^Elm School.*Abgeholt/,
-    /Wartet auf Abholung/,
     /^Xu.*Abgeholt/,
     /^Yun Park.*Abgeholt/,
     /^Zoë Müller.*Abgeholt/,

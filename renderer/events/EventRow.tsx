@@ -6,8 +6,8 @@ import { countHeld } from '../../shared/domain/events/holds';
 import { countListPlaces } from '../../shared/domain/gate/listEvents';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime } from '../api/clock';
+import { describeTickets } from '../features/attendance/expected';
 import { listQuotas } from '../features/event-forms/eventForm';
-import { isOffline } from '../features/stock/offline';
 import { getStockLevel, type StockLevel } from '../features/stock/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -36,7 +36,7 @@ function describeEvent(event: EventState, now: number, { site: { timeZone, curre
   const quotas = listQuotas(event.categories);
   const facts = [
     event.postponed ? texts.oldDate(start) : start,
-    texts.sold(formatNumber(event.sold)),
+    (event.inside ?? 0) > event.sold ? describeTickets(event) : texts.sold(formatNumber(event.sold)),
     quotas !== '' && texts.quotas(quotas),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
     event.heldBack !== undefined && texts.offSale(formatNumber(event.heldBack)),
@@ -60,7 +60,6 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
   const phase = getEventPhase(event, now);
   const { prices, facts, status } = describeEvent(event, now, view);
   const missingGates = event.inside === undefined ? [] : listMissingGates(view, [{ event: event.id }], getSiteTime());
-  const remaining = formatNumber(event.remaining);
   const edit = { 'aria-label': messages.common.editLabel(name), onClick: () => onEdit(false) };
   const needsDate = postponed && !cancelled;
   return (
@@ -79,8 +78,7 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
       }
       value={
         <>
-          {!event.cancelled &&
-            (isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity)))}
+          {!event.cancelled && messages.sell.left(formatNumber(event.remaining), formatNumber(event.capacity))}
           <span className={`event-row-state ${status.className}`}>{status.text}</span>
         </>
       }

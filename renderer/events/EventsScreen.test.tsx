@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { Toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
-import { APPLIED, fill, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
+import { OFFLINE } from '../sell/testing/fixtures';
+import { APPLIED, fill, findAll, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
 import { EventsScreen } from './EventsScreen';
 
 const ANSWER = { execute: { ...APPLIED, op: 'event', event: 'e' } } as const;
@@ -43,6 +44,33 @@ it.each([
   expect(texts('.hint').join()).toContain('sold, 2 held, 14 for lists');
   await tap('Cancel', /^Semi/, messages.events.cancelEvent, messages.events.cancelEvent);
   expect(texts('[data-testid=toast]', document.body)).toEqual([toast]);
+});
+
+it('lists what is to come, and folds the cancelled and the past events away', async () => {
+  const lists = [{ id: 'students', name: 'Students', count: 40, places: 0 }];
+  const events = [
+    makeEvent({ id: 'rain', name: 'Rain', starts: '2098-01-01T19:00:00Z', cancelled: true, open: false }),
+    makeEvent({ id: 'old', name: 'Old', starts: '2020-01-01T19:00:00Z', open: false }),
+    makeEvent({ name: 'Semi', starts: '2099-01-01T19:00:00Z', sold: 93, inside: 106, lists }),
+  ];
+  const view = makeView({ events });
+  await render(<EventsScreen view={view} onNavigate={() => {}} />, { view });
+  expect(texts('.row-text strong')).toEqual(['Semi', 'Cancelled events (1)', 'Past events (1)']);
+  expect(texts('.list-row').join()).toContain('93 sold + 40 on lists · 106 inside');
+  await tap(findAll('summary')[0]!);
+  expect(texts('details .list-row strong')).toEqual(['Rain']);
+});
+
+it('does not pass off the site’s stock as its own when it is cut off', async () => {
+  const view = makeView({ ...OFFLINE, events: [makeEvent({ remaining: 87, capacity: 100 })] });
+  await render(<EventsScreen view={view} onNavigate={() => {}} />, { view });
+  expect(texts('.page').join()).toMatch(/as of its last contact.*87 of 100 left/);
+});
+
+it('says so after the last event', async () => {
+  const view = makeView({ events: [makeEvent({ starts: '2020-01-01T19:00:00Z', open: false })] });
+  await render(<EventsScreen view={view} onNavigate={() => {}} />, { view });
+  expect(texts('.empty h3')).toEqual(['No event is still to come']);
 });
 
 it('says before sales are stopped which season packages stop with them', async () => {

@@ -10,6 +10,7 @@ import { searchList } from '../../shared/domain/sales/search';
 import { useNow } from '../api/clock';
 import { routeQuery, useQuery, useView } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
+import { isCutOff } from '../features/attendance/cutOff';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -54,9 +55,11 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
     ({ name }) => ({ texts: [name] }),
     (event) => ({ texts: listEventTexts(event, now, view) }),
   );
-  const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
+  const isToCome = (event: EventState) => !event.cancelled && !isOver(event, now);
+  const upcomingEvents = foundEvents.filter(isToCome);
   // Postponed events come first, because they wait for the manager.
   upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));
+  const cancelledEvents = foundEvents.filter((event) => event.cancelled && !isOver(event, now));
   const pastEvents = foundEvents.filter((event) => isOver(event, now));
   const renderRow = (event: EventState) => (
     <EventRow
@@ -106,6 +109,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
         </>
       }
     >
+      {events.length > 0 && isCutOff(view) && <p className="dialog-warning">{texts.cutOff}</p>}
       {events.length === 0 && (
         <EmptyState title={messages.sell.noEvents} hint={texts.noneHint}>
           {createButton}
@@ -116,7 +120,9 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
           <Button onClick={() => setQuery('')}>{texts.showAll}</Button>
         </EmptyState>
       )}
+      {foundEvents.length > 0 && !events.some(isToCome) && <EmptyState title={texts.noneToCome} hint={texts.noneHint} />}
       <List>{upcomingEvents.map(renderRow)}</List>
+      <FoldedList title={texts.calledOff(cancelledEvents.length)} items={cancelledEvents} renderRow={renderRow} />
       <FoldedList title={texts.past(pastEvents.length)} items={pastEvents} renderRow={renderRow} />
       {isImporting && <ImportDialog view={view} onClose={endImport} />}
       {created !== null && prompt === null && <ListsDialog {...created} view={view} onClose={() => setCreated(null)} />}

@@ -62,6 +62,7 @@ export function HoldDialog({ view, edited, onClose }: { view: KioskView; edited:
       <CustomerNameField value={name} onValue={(name) => edit({ name })} />
       <SelectField
         label={messages.sales.event}
+        hint={edited === null && !view.events.some(canBeSold) ? messages.events.nothingToHold : undefined}
         value={eventId}
         options={listEventOptions(events, timeZone)}
         onChange={(id) => {

@@ -1,8 +1,8 @@
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import type { WillCallSale } from '../../shared/domain/sales/willCall';
+import { isWaiting, type WillCallSale } from '../../shared/domain/sales/willCall';
+import { isCutOff } from '../features/attendance/cutOff';
 import { describePickUp } from '../features/sold-tickets/pickUpText';
-import { isOffline } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -19,17 +19,17 @@ interface PickUpRowProps {
 export function PickUpRow({ sale: found, view, onPrint }: PickUpRowProps) {
   const { sale, name, host, tickets, used, otherEvents, isCancelled, pickedUp, part } = found;
   const texts = messages.pickUp;
-  const waits = (pickedUp === undefined || part !== undefined) && !isCancelled;
-  const print = { disabled: isOffline(view), onClick: ignoreDoubleTap(() => onPrint(sale)) };
+  const waits = isWaiting(found);
+  const history = pickedUp && joinFacts(describePickUp(pickedUp, view), used > 0 && used < tickets && texts.inside(used, tickets));
+  const mayReprint = hasAccess(view.session, ['reprint']);
+  const print = { disabled: isCutOff(view), onClick: ignoreDoubleTap(() => onPrint(sale)) };
   return (
     <ListRow
       className="pick-up"
       data-sale={sale}
       title={name}
       detail={joinFacts(
-        part && texts.part(part.pickedUp, part.pickedUp + part.waiting),
-        isCancelled ? texts.cancelled : describePickUp(pickedUp, view),
-        used > 0 && used < tickets && texts.inside(used, tickets),
+        isCancelled ? texts.cancelled : part ? texts.part(part.pickedUp, part.pickedUp + part.waiting) : history,
         host !== undefined && texts.guestOf(host),
         messages.result.sale(sale),
       )}
@@ -42,11 +42,14 @@ export function PickUpRow({ sale: found, view, onPrint }: PickUpRowProps) {
       tone={waits ? undefined : 'quiet'}
       action={waits ? { label: texts.handOver, 'aria-label': texts.handOverTo(name), ...print } : undefined}
     >
-      {pickedUp !== undefined && !isCancelled && hasAccess(view.session, ['reprint']) && (
-        <div className="cluster">
-          <Button aria-label={texts.reprintFor(name)} {...print}>
-            {messages.result.reprint}
-          </Button>
+      {pickedUp !== undefined && !isCancelled && (part !== undefined || mayReprint) && (
+        <div className="cluster flex-row">
+          {part && <p className="hint fill">{history}</p>}
+          {mayReprint && (
+            <Button aria-label={texts.reprintFor(name)} {...print}>
+              {messages.result.reprint}
+            </Button>
+          )}
         </div>
       )}
     </ListRow>

@@ -8,18 +8,19 @@ import type { EventState, Hold } from '../../shared/domain/events/events';
 import { sortByDate } from '../../shared/domain/events/eventTimes';
 import { countHeld } from '../../shared/domain/events/holds';
 import { prepareSearch, spellRow } from '../../shared/domain/sales/search';
-import { toHoldRow, WILL_CALL_ROWS_MAX } from '../../shared/domain/sales/willCall';
+import { isWaiting, toHoldRow, WILL_CALL_ROWS_MAX, type WillCallSale } from '../../shared/domain/sales/willCall';
 import { useNow } from '../api/clock';
 import { routeQuery, useQuery } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
-import { isOffline } from '../features/stock/offline';
+import { isCutOff } from '../features/attendance/cutOff';
+import { canBeSold } from '../features/stock/stock';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { ErrorLine, inputError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
 import { describeEventDate } from '../ui/format';
 import { List } from '../ui/List';
-import { EmptyState, Page, Section } from '../ui/layout';
+import { EmptyState, Fold, Page, Section } from '../ui/layout';
 import { HoldDialog } from './HoldDialog';
 import { type HoldListItem, HoldRow } from './HoldRow';
 import { PassListButton } from './PassListDialog';
@@ -37,14 +38,19 @@ interface WillCallScreenProps {
 const FIRST_SALES = 25;
 const CLOCK_INTERVAL_MS = 30_000;
 
-/** Will-call: the sales that are kept for pick-up, and the unpaid holds. They are listed by event, the next one first, and by name. */
+/**
+ * Will-call: the sales that are kept for pick-up, and the unpaid holds. They are listed by event, the next one first, and by name. What is
+ * picked up or called off follows, folded.
+ */
 export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
   /** The hold being edited. It is null while a new hold is being made, and undefined while the dialog is closed. */
   const [edited, setEdited] = useState<HoldListItem | null>();
   const [{ search, limit }, setQuery] = useState({ search: '', limit: FIRST_SALES });
   const setSearch = (text: string) => setQuery({ search: text, limit: FIRST_SALES });
-  const found = useQuery({ ...routeQuery('willCall', { text: search, limit }), placeholderData: keepPreviousData });
+  const found = useQuery({ ...routeQuery('willCall', { text: search, limit, waitingFirst: true }), placeholderData: keepPreviousData });
   const { sales = [], hasMore = false, isBroad } = found.data ?? {};
+  const [waiting, settled] = [sales.filter(isWaiting), sales.filter((sale) => !isWaiting(sale))];
+  const isSearching = search.trim() !== '';
   const [released, setReleased] = useState<readonly HoldListItem[]>([]);
   /** The id of the hold that the clerk last acted on. If the action fails, the error is shown in that hold's row. */
   const [latestId, setLatestId] = useState<string | null>(null);
@@ -76,8 +82,7 @@ export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
   const rows = allRows.filter(({ hold, event }) => matches(spellRow(toHoldRow(hold, isBroad && findName(view.events, event)))));
   const isEmpty = rows.length + sales.length === 0;
   // An empty list is shown as such only once it is known.
-  const emptiness =
-    !isEmpty || found.isPending || found.isError || found.isPlaceholderData ? null : search.trim() === '' ? 'none' : 'no_match';
+  const emptiness = !isEmpty || found.isPending || found.isError || found.isPlaceholderData ? null : isSearching ? 'no_match' : 'none';
   const hasRow = rows.some(({ hold }) => hold.id === latestId);
   const renderHold = (row: HoldListItem, event: EventState) => (
     <HoldRow
@@ -93,8 +98,42 @@ export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
       onSell={event.open && !row.isLost ? () => onSell(event, row.hold) : undefined}
     />
   );
+  const renderEvents = (listedSales: readonly WillCallSale[], holds: readonly HoldListItem[]) =>
+    sortByDate(view.events, now).map((event) => {
+      const eventRows = [
+        ...listedSales.filter((sale) => sale.event === event.id).map((sale) => ({ name: sale.name, id: sale.sale, sale })),
+        ...holds.filter((row) => row.event === event.id).map((row) => ({ name: row.hold.for, id: row.hold.id, row })),
+      ].sort((a, b) => a.name.localeCompare(b.name, messages.languageCode) || a.id.localeCompare(b.id));
+      if (eventRows.length === 0) return null;
+      const held = eventRows.some((entry) => 'row' in entry) ? countHeld(event) : 0;
+      return (
+        <Section
+          key={event.id}
+          title={
+            <>
+              {event.name} {event.starts !== undefined && <span className="quiet">{describeEventDate(event, view.site.timeZone)}</span>}
+            </>
+          }
+          note={isSearching ? !hasMore && texts.matches(eventRows.length) : held > 0 && texts.total(held)}
+        >
+          <List>
+            {eventRows.map((entry) =>
+              'sale' in entry ? <PickUpRow key={entry.id} sale={entry.sale} view={view} onPrint={onPrint} /> : renderHold(entry.row, event),
+            )}
+          </List>
+        </Section>
+      );
+    });
+  const moreButton = hasMore && (
+    <div className="cluster">
+      <p className="note fill">{messages.pickUp.moreHint}</p>
+      {limit < WILL_CALL_ROWS_MAX && (
+        <Button onClick={() => setQuery({ search, limit: Math.min(2 * limit, WILL_CALL_ROWS_MAX) })}>{messages.pickUp.more}</Button>
+      )}
+    </div>
+  );
   const createButton = (
-    <Button kind="primary" icon={BookmarkPlus} onClick={() => setEdited(null)}>
+    <Button kind="primary" icon={BookmarkPlus} disabled={isCutOff(view)} onClick={() => setEdited(null)}>
       {texts.create}
     </Button>
   );
@@ -121,10 +160,10 @@ export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
   return (
     <Page className="holds" title={texts.title} filters={searchBox} actions={actions}>
       <ErrorLine error={(hasRow ? null : error) ?? found.error} />
-      {sales.length > 0 && isOffline(view) && <p className="dialog-warning">{messages.pickUp.offline}</p>}
+      {isCutOff(view) && <p className="dialog-warning">{messages.pickUp.offline}</p>}
       <div className="page-fill scroll stack-wide">
         {emptiness === 'none' && (
-          <EmptyState title={texts.none} hint={texts.noneHint}>
+          <EmptyState title={texts.none} hint={view.events.some(canBeSold) ? texts.noneHint : messages.events.nothingToHold}>
             {createButton}
           </EmptyState>
         )}
@@ -133,43 +172,15 @@ export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
             <Button onClick={() => setSearch('')}>{texts.clear}</Button>
           </EmptyState>
         )}
-        {sortByDate(view.events, now).map((event) => {
-          const eventRows = [
-            ...sales.filter((sale) => sale.event === event.id).map((sale) => ({ name: sale.name, id: sale.sale, sale })),
-            ...rows.filter((row) => row.event === event.id).map((row) => ({ name: row.hold.for, id: row.hold.id, row })),
-          ].sort((a, b) => a.name.localeCompare(b.name, messages.languageCode) || a.id.localeCompare(b.id));
-          if (eventRows.length === 0) return null;
-          return (
-            <Section
-              key={event.id}
-              title={
-                <>
-                  {event.name} {event.starts !== undefined && <span className="quiet">{describeEventDate(event, view.site.timeZone)}</span>}
-                </>
-              }
-              note={
-                search.trim() === '' ? countHeld(event) > 0 && texts.total(countHeld(event)) : !hasMore && texts.matches(eventRows.length)
-              }
-            >
-              <List>
-                {eventRows.map((entry) =>
-                  'sale' in entry ? (
-                    <PickUpRow key={entry.id} sale={entry.sale} view={view} onPrint={onPrint} />
-                  ) : (
-                    renderHold(entry.row, event)
-                  ),
-                )}
-              </List>
-            </Section>
-          );
-        })}
-        {hasMore && (
-          <div className="cluster">
-            <p className="note fill">{messages.pickUp.moreHint}</p>
-            {limit < WILL_CALL_ROWS_MAX && (
-              <Button onClick={() => setQuery({ search, limit: Math.min(2 * limit, WILL_CALL_ROWS_MAX) })}>{messages.pickUp.more}</Button>
-            )}
-          </div>
+        {renderEvents(waiting, rows)}
+        {settled.length === 0 ? (
+          moreButton
+        ) : (
+          // Whoever searches has a guest at the window, and must see that the tickets are gone.
+          <Fold key={String(isSearching)} title={messages.events.settledPickUps} open={isSearching}>
+            {renderEvents(settled, [])}
+            {moreButton}
+          </Fold>
         )}
       </div>
       {dialog}

@@ -55,6 +55,16 @@ it('leaves out refunded tickets and past games, and lists a sale for several gam
   expect([listNames(), listNames({ events: ['match'] })]).toEqual([['gala Lee'], ['match Abe', 'match Lee']]);
 });
 
+it('can list the sales that wait first, so that the others do not use up the limit', () => {
+  const { run, keep, search, listNames } = openSite();
+  for (const name of ['Abe', 'Kim']) keep(name);
+  keep('Lee', '1 gala');
+  run({ op: 'event', action: { kind: 'cancel', event: 'match' } });
+  expect(listNames({ limit: 2 })).toEqual(['match Abe', 'match Kim']);
+  expect(listNames({ limit: 2, waitingFirst: true })).toEqual(['gala Lee', 'match Abe']);
+  expect([1, 2, 3].map((limit) => search({ limit, waitingFirst: true }).hasMore)).toEqual([true, true, false]);
+});
+
 it('keeps the sales of a postponed game, and marks those of a cancelled one', () => {
   const { engine, run, keep, search, listNames } = openSite();
   keep('Kim');

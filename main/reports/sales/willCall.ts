@@ -1,7 +1,7 @@
 import type { WillCallQuery } from '../../../shared/commands/sales/willCall';
 import { isOver, sortByDate } from '../../../shared/domain/events/eventTimes';
 import { normalizeForSearch, prepareSearch, type Spellings, spellRow } from '../../../shared/domain/sales/search';
-import { toHoldRow, type WillCallPage, type WillCallSale } from '../../../shared/domain/sales/willCall';
+import { isWaiting, toHoldRow, type WillCallPage, type WillCallSale } from '../../../shared/domain/sales/willCall';
 import { formatId } from '../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../core/engine';
 import { findPickedUp, findRest, formatSaleId, type PoolReader, type Sale, type ShopReader } from '../../core/tickets';
@@ -21,22 +21,23 @@ const namesByState = new WeakMap<ShopReader, Map<PoolReader, EventNames>>();
  * Finds the sales that were kept for pick-up by their name, host or number, whether they wait or not. It needs no network: it goes by the
  * applied log and this kiosk's unreported check-ins.
  */
-export function searchWillCall({ text, events, limit }: WillCallQuery, deps: WillCallDeps): WillCallPage {
+export function searchWillCall({ text, events, limit, waitingFirst }: WillCallQuery, deps: WillCallDeps): WillCallPage {
   const { shop, siteTime } = deps;
   const pools = events?.flatMap((id) => shop.inventory.get(id) ?? []) ?? listComingPools(shop, siteTime);
   const { words, matches } = prepareSearch(text);
   const search = (listWords: (pool: PoolReader) => typeof words): WillCallPage => {
     const sales: WillCallSale[] = [];
+    const later: WillCallSale[] = [];
     for (const pool of new Set(pools)) {
       const wanted = listWords(pool);
       for (const { row, spellings } of listNames(shop, pool)) {
         const found = wanted.every((word) => word.isIn(spellings)) ? describeSale(shop.sales.read(row), pool, pools, deps) : null;
         if (found === null) continue;
         if (sales.length === limit) return { sales, hasMore: true };
-        sales.push(found);
+        (waitingFirst && !isWaiting(found) ? later : sales).push(found);
       }
     }
-    return { sales, hasMore: false };
+    return { sales: [...sales, ...later].slice(0, limit), hasMore: sales.length + later.length > limit };
   };
   const page = search(() => words);
   const hasHold = ({ holds }: PoolReader) => holds.all.some((hold) => matches(spellRow(toHoldRow(hold))));

@@ -13,6 +13,8 @@ export const willCallQuerySchema = z.strictObject({
   /** The events to search, in this order. By default, these are all that are not over, the next one first. */
   events: z.array(nameIdSchema).max(WILL_CALL_ROWS_MAX).optional(),
   limit: z.int().min(1).max(WILL_CALL_ROWS_MAX),
+  /** Lists the sales that wait before all others, so that those can't use up the limit. */
+  waitingFirst: z.literal(true).optional(),
 });
 export type WillCallQuery = z.infer<typeof willCallQuerySchema>;
 

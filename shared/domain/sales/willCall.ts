@@ -70,8 +70,13 @@ export interface WillCallSale {
   readonly part?: { readonly pickedUp: number; readonly waiting: number };
 }
 
+/** Reports whether a listed sale has tickets to hand over. */
+export function isWaiting({ pickedUp, part, isCancelled }: WillCallSale): boolean {
+  return (pickedUp === undefined || part !== undefined) && !isCancelled;
+}
+
 export interface WillCallPage {
-  /** By event, and then by name. */
+  /** By event, and then by name. The query may ask for those that wait first. */
   readonly sales: readonly WillCallSale[];
   /** Whether more sales match than the query's `limit`. */
   readonly hasMore: boolean;

@@ -64,6 +64,11 @@ export const events: Catalogue['events'] = {
   endOfDay: 'Am Ende des Tages',
   reserve: 'Verkauf ohne Netz',
   past: (n) => `Vergangene Veranstaltungen (${n})`,
+  calledOff: (n) => `Abgesagte Veranstaltungen (${n})`,
+  noneToCome: 'Keine Veranstaltung steht mehr an',
+  cutOff: 'Dieser Kiosk ist getrennt. Die Zahlen stammen vom letzten Kontakt.',
+  nothingToHold: 'Für keine Veranstaltung sind Tickets im Verkauf, daher lässt sich nichts reservieren.',
+  settledPickUps: 'Abgeholt oder abgesagt',
   phases: {
     upcoming: 'Nicht im Verkauf',
     on_sale: 'Im Verkauf',

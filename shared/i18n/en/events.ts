@@ -63,6 +63,11 @@ export const events = {
   endOfDay: 'At the end of the day',
   reserve: 'Offline reserve',
   past: (n: number) => `Past events (${n})`,
+  calledOff: (n: number) => `Cancelled events (${n})`,
+  noneToCome: 'No event is still to come',
+  cutOff: 'This kiosk is cut off, so these figures are as of its last contact.',
+  nothingToHold: 'No event has tickets on sale, so none can be held.',
+  settledPickUps: 'Picked up or cancelled',
   phases: {
     upcoming: 'Not on sale',
     on_sale: 'On sale',
