@@ -38,8 +38,7 @@ test(
       await setUpManager(page, 'Maria', '4711');
       await press(page, /Maria/, /Ready for tonight/);
       const site = page.getByTestId('ready-site');
-      const kiosk = (id: number) => page.getByTestId(`ready-${id}`);
-      const check = (id: number, name: string) => kiosk(id).locator(`[data-check=${name}]`);
+      const check = (id: number, name: string) => page.locator(`[data-kiosks~="${id}"][data-check=${name}]`);
       await expect(check(1, 'printer')).toContainText('The front printer: Ready');
       await cups.kill();
       await expect(check(2, 'clock')).toContainText(/60 min ahead of the others.*automatic date and time/);
@@ -57,15 +56,18 @@ test(
       const target = path.join(cluster.folder, 'stick');
       await mkdir(target);
       await cluster.askUntilOk(2, { op: 'backups', target });
-      await expect(site.locator('[data-check=backups]')).toContainText(/Last one \d+ s ago, at kiosk 2.*own disk/);
+      await expect(check(2, 'backup')).toContainText(/Last one \d+ s ago.*own disk/);
+      await expect(site).not.toContainText('No kiosk has reported a backup');
       await expect(check(1, 'printer')).toContainText(/Can’t be reached.*Check that it is on and connected/);
       await expect(check(3, 'timeZone')).toHaveCount(0);
       await resize(app, page, 1440, 810);
       await auditScreen(page, 'faults');
 
       await cluster.kill(3);
-      await expect(kiosk(3)).toContainText(/Can’t be reached.*Switch it on.*Last known.*MB free.*Off or not linked/);
-      await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
+      await press(check(3, 'links'), /Can’t be reached/);
+      await expect(check(3, 'links')).toContainText(/Can’t be reached.*Switch it on.*Last known.*MB free/);
+      await expect(page.locator('[data-kiosks="3"][data-switch-off]')).toContainText('Off or not linked');
+      await expect(page.locator('[data-kiosks="1"][data-switch-off]')).toContainText(/Keep it on.*back to work: kiosk 3/);
       await expect(site).toContainText('2 of 3 kiosks running');
       const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
       // With kiosk 3 gone, kiosk 1 soon can't tell which of the two clocks is wrong.

@@ -135,7 +135,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await goToScreen(office, 'Kiosks', tap);
     await tapButtons(office, 'Ready for tonight?');
     await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`${verdict}.*with ${count} of ${count} kiosk`));
-    await expect(office.locator('.ready-kiosk')).toHaveCount(count);
+    await expect(office.locator('[data-switch-off]')).toHaveCount(count);
   };
 
   await test.step('a stick is chosen for the backups, and five kiosks are ready', async () => {

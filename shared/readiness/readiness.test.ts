@@ -16,15 +16,15 @@ function assess(kiosks: readonly Differences[], site?: Partial<SiteFacts>) {
   return assessReadiness(createSite(kiosks, site), NOW, CATALOGUES.en);
 }
 
-/** Returns a line of text for each fault. It also checks that each fault is included in `faultCount` and has a remedy. */
+/** Returns a line of text for each fault. It also checks that each fault is included in `faults` and has a remedy. */
 function listFaults(kiosks: readonly Differences[], facts?: Partial<SiteFacts>): readonly string[] {
-  const { site, kiosks: rows, faultCount, state: verdict } = assess(kiosks, facts);
+  const { site, kiosks: rows, faults: listed, state: verdict } = assess(kiosks, facts);
   const current = rows.flatMap(({ kiosk, checks }) =>
     checks.filter(({ isLastKnown }) => !isLastKnown).map((check) => ({ ...check, name: `${kiosk.id} ${check.name}` })),
   );
   for (const { state, remedy } of [...site, ...current]) expect(remedy === null).toBe(state === 'good');
   const faults = [...site, ...current].filter(({ state }) => state !== 'good');
-  expect(faultCount).toBe(faults.length);
+  expect(listed.map(({ state }) => state)).toEqual(faults.map(({ state }) => state).sort());
   expect(verdict).toBe(faults.map(({ state }) => state).sort()[0] ?? 'good');
   return faults.map(({ name, state, what }) => `${name}, ${state}: ${what}`);
 }
@@ -182,8 +182,8 @@ it.each([{ isLogOutdated: true }, { clockJumpMs: HOUR_MS }])('is not ready while
 
 it('counts a fault of the only backup once, although both the site and the kiosk show it', () => {
   for (const kiosk of [ON_OWN_DISK, { report: backupOf(40) }])
-    expect(assess([kiosk, {}])).toMatchObject({ state: 'warning', faultCount: 1 });
-  expect(assess([{}, {}]).faultCount).toBe(1);
+    expect(assess([kiosk, {}])).toMatchObject({ state: 'warning', faults: [{ name: 'backup' }] });
+  expect(assess([{}, {}]).faults).toHaveLength(1);
 });
 
 it('compares versions by their numbers', () => {
@@ -198,13 +198,8 @@ it('takes the reserves from the log', () => {
 });
 
 it('shows what was last known of an unreachable member first, and leaves out a retired kiosk', () => {
-  const { kiosks, faultCount } = assess([
-    BACKED_UP,
-    {},
-    { ...AWAY, report: { disk: 100 } },
-    { ...AWAY, membership: 'none', key: 'retired' },
-  ]);
-  expect([kiosks.length, faultCount]).toEqual([3, 1]);
+  const { kiosks, faults } = assess([BACKED_UP, {}, { ...AWAY, report: { disk: 100 } }, { ...AWAY, membership: 'none', key: 'retired' }]);
+  expect([kiosks.length, faults.length]).toEqual([3, 1]);
   expect(kiosks[0]!.checks).toContainEqual(expect.objectContaining({ name: 'disk', what: '100 MB free', isLastKnown: true }));
 });
 

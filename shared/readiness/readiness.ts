@@ -18,7 +18,7 @@ import {
   type SiteFacts,
 } from './readyChecks';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
-import { checkToday, listTroubles, type TroubleName } from './troubles';
+import { checkToday, listTroubles, type Trouble } from './troubles';
 
 const STATES_WORST_FIRST = ['bad', 'warning', 'good'] as const;
 
@@ -34,13 +34,18 @@ export interface KioskReadiness {
   readonly switchOff: { readonly kind: SwitchOffVerdict['kind']; readonly advice: string; readonly text: string };
 }
 
+export type SiteCheckName =
+  'sales' | 'today' | 'admits' | 'unchecked' | 'backups' | 'managers' | 'imports' | 'erasing' | 'limits' | Leftover['kind'];
+
+/** A check that is not good. It has a `kiosk` unless it is about the whole site. */
+export type Fault = (Readiness['site'][number] | Check<CheckName>) & { readonly kiosk?: KioskSummary };
+
 export interface Readiness {
   /** The worst state of all checks. */
   readonly state: Finding['state'];
-  readonly faultCount: number;
-  readonly site: readonly Check<
-    'sales' | 'today' | 'admits' | 'unchecked' | TroubleName | 'backups' | 'managers' | 'imports' | 'erasing' | 'limits' | Leftover['kind']
-  >[];
+  /** The checks of the site and of the kiosks that are not good, the worst first. */
+  readonly faults: readonly Fault[];
+  readonly site: readonly (Check<SiteCheckName> | Trouble)[];
   /** The voters, and the other kiosks that are switched on or have failed. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
@@ -62,7 +67,9 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
     (a, b) =>
       STATES_WORST_FIRST.indexOf(a.state) - STATES_WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
   );
-  const kioskChecks = kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown));
+  const kioskChecks = kiosks.flatMap(({ kiosk, checks }) =>
+    checks.flatMap(({ isLastKnown, ...check }) => (isLastKnown ? [] : { ...check, kiosk })),
+  );
   const shown = kioskChecks.flatMap(({ name, state }) => (state === 'good' ? [] : name));
   const unchecked = isRemoved ? [] : site.kiosks.filter((kiosk) => isNonVoter(kiosk) && !isChecked(kiosk));
   const siteChecks: Readiness['site'] = [
@@ -83,7 +90,8 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
     ({ name, remedy }) => name !== 'backups' || !kioskChecks.some((check) => check.name === 'backup' && check.remedy === remedy),
   );
   const faults = [...distinct, ...kioskChecks].filter(({ state }) => state !== 'good');
-  return { state: findWorstState(faults), faultCount: faults.length, site: siteChecks, kiosks };
+  faults.sort((a, b) => STATES_WORST_FIRST.indexOf(a.state) - STATES_WORST_FIRST.indexOf(b.state));
+  return { state: findWorstState(faults), faults, site: siteChecks, kiosks };
 }
 
 /**
@@ -94,7 +102,7 @@ export function listLocalChecks(facts: SiteFacts, now: number, texts: ReadinessT
   const { site, kiosks } = assessReadiness(facts, now, texts);
   const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.isSelf)!;
   return [
-    ...checks.map(({ name, state, what, remedy }) => ({ name, state, what, remedy })),
+    ...checks.map(toPlainCheck),
     ...kiosks.flatMap(({ kiosk, checks: theirs }) =>
       theirs
         .filter(({ state, isLastKnown }) => !kiosk.isSelf && state !== 'good' && !isLastKnown)
@@ -107,9 +115,13 @@ export function listLocalChecks(facts: SiteFacts, now: number, texts: ReadinessT
           }),
         ),
     ),
-    ...site,
+    ...site.map((check) => (check.name === 'warnings' ? toPlainCheck(check) : check)),
     { name: 'switching off', state: 'good', what: `${switchOff.advice}. ${switchOff.text}`, remedy: null },
   ];
+}
+
+function toPlainCheck({ name, state, what, remedy }: Check): Check {
+  return { name, state, what, remedy };
 }
 
 function assessKiosk(site: SiteFacts, kiosk: KioskSummary, now: number, texts: ReadinessTexts): KioskReadiness {

@@ -16,13 +16,15 @@ import {
   warningFinding,
 } from './readyChecks';
 
-export type TroubleName = 'warnings' | 'incidents' | 'frozen' | 'votes' | 'gate';
+type TroubleName = 'incidents' | 'frozen' | 'votes' | 'gate';
+/** `warnings` are those of one kind, oldest first. */
+export type Trouble = Check<TroubleName> | (Check<'warnings'> & { readonly warnings: SiteFacts['warnings'] });
 
 /**
  * Returns a check for each kind of warning that this kiosk has, and for whatever else it waits for. `now` is in ms since 1970.
  * @param shown the names of the checks that have found a fault. A warning is left out only if one of them says the same
  */
-export function listTroubles(site: SiteFacts, now: number, shown: readonly string[], texts: ReadinessTexts): Check<TroubleName>[] {
+export function listTroubles(site: SiteFacts, now: number, shown: readonly string[], texts: ReadinessTexts): Trouble[] {
   const { troubles } = texts.ready;
   const warnings = site.warnings.filter(({ code }) => !shown.includes(findTwinCheck(code) ?? ''));
   const incidentCount = site.incidents.filter(({ needsAttention }) => needsAttention).length;
@@ -33,9 +35,10 @@ export function listTroubles(site: SiteFacts, now: number, shown: readonly strin
   const when = (isSo: boolean, name: TroubleName, finding: Finding) => (isSo ? [{ name, ...finding }] : []);
   return [
     // There may be a thousand of one kind. Each says what to do.
-    ...groupBy(warnings, ({ code }) => code).map((kind): Check<TroubleName> => {
+    ...groupBy(warnings, ({ code }) => code).map((kind): Trouble => {
       const what = texts.formatMessage(kind.at(-1)!).replace(/^./, (letter) => letter.toUpperCase());
-      return { name: 'warnings', state: 'warning', what: kind.length > 1 ? troubles.more(what, kind.length - 1) : what, remedy: null };
+      const counted = kind.length > 1 ? troubles.more(what, kind.length - 1) : what;
+      return { name: 'warnings', state: 'warning', what: counted, remedy: null, warnings: kind };
     }),
     ...when(incidentCount > 0, 'incidents', warningFinding(texts.incidents.notice(incidentCount), troubles.incidentsRemedy)),
     ...when(frozen.length > 0, 'frozen', warningFinding(troubles.frozen(formatNames(frozen)), texts.ready.reserve.lostRemedy)),

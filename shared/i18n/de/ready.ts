@@ -11,7 +11,7 @@ export const ready: Catalogue['ready'] = {
   back: 'Zurück zu den Kiosken',
   verdicts: { good: 'Ja, alles ist bereit', warning: 'Bereit, aber mit Hinweisen', bad: 'Noch nicht bereit' },
   faults: (n) => `${n} ${n === 1 ? 'Punkt ist' : 'Punkte sind'} zu klären. Diese Seite aktualisiert sich selbst.`,
-  noFaults: 'Alle Prüfungen sind bestanden. Diese Seite aktualisiert sich selbst.',
+  noFaults: 'Diese Seite aktualisiert sich selbst.',
   states: { good: 'In Ordnung', warning: 'Warnung', bad: 'Störung' },
   leftovers: {
     ownShift: (days) => `Die Schicht an diesem Kiosk ist ${since(days)} offen`,
@@ -28,12 +28,15 @@ export const ready: Catalogue['ready'] = {
     reopenedRemedy: (event) =>
       `Der Verkauf für „${event}“ wurde wieder geöffnet und endet nicht von selbst. Stoppen Sie ihn unter „Programm“.`,
   },
+  passed: (n) => `${n} ${n === 1 ? 'Prüfung' : 'Prüfungen'} bestanden`,
+  whichOff: 'Welche Kioske dürfen ausgeschaltet werden?',
+  kiosks: (ids) => `Kioske ${ids}`,
+  conflictsRemedy: 'Der rote Knopf unter „Eingang“ zeigt sie.',
   lastKnown: 'Zuletzt bekannt',
   names: {
     report: 'Zustand',
     today: 'Heute',
     unchecked: 'Nicht geprüft',
-    warnings: 'Warnung',
     incidents: 'Vorfälle',
     frozen: 'Eingefroren',
     votes: 'Stimmen',
