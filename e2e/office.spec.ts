@@ -284,13 +284,15 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Already used');
   await expect(page.getByRole('textbox')).toBeFocused();
   await expect(verdict).toContainText('at kiosk 1 by operator');
-  await expect(verdict).toContainText('Do not admitNo. 1 · ');
+  await expect(page.locator('.gate-row').first()).toContainText('No. 1');
   // Forge a ticket with a key stolen from a kiosk. The ticket is signed correctly, but has the wrong secret for its sale.
   const site = await soloSite.readSite();
   const decoded = verifyCode(code, new Keyring(site.uid, listPinnedEnrolments(site)));
   if (!decoded.ok) throw new Error(decoded.message);
   await scan(await encodeTicket(soloSite, { ...decoded.ticket, secret: 1 }), []);
-  await expect(verdict).toContainText('This code is signed, but is not one of sale');
+  await expect(verdict).toContainText('Call a manager');
+  await page.locator('.gate-row button').first().click();
+  await expect(page.locator('.gate-row').first()).toContainText('This code is signed, but is not one of sale');
   // After a touch elsewhere, the scan still goes into the field.
   await page.getByTestId('verdict').click();
   await scan(code);
@@ -321,7 +323,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Undone');
   await expect(page.getByTestId('gate-events')).not.toContainText('1 inside');
   // A ticket with a torn code is admitted by its number. The result clears, and the admission is remembered as manual.
-  await press(page, 'By number', '1');
+  await press(page, 'Number or name', '1');
   await press(page.getByTestId('gate-tickets'), 'Check in');
   await expect(verdict).toContainText('Checked in (manual)');
   await expect(verdict).toContainText('Ready to scan');

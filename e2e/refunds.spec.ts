@@ -134,6 +134,7 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await press(page, 'Call off this event');
   await expect(page.getByRole('dialog')).toContainText(/3 tickets sold so far.*To be refunded: \$36.00/);
   await page.getByRole('dialog').getByRole('button', { name: 'Call off this event' }).click();
+  await page.getByText('Cancelled events (1)').click();
   await expect(page.getByTestId('event-match')).toContainText('Cancelled');
 
   await goToScreen(page, 'Reports');

@@ -225,7 +225,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
 
   await test.step('the gate counts and undoes its own scans', async () => {
     await goToScreen(page, 'Gate');
-    await press(page, 'By number', ...formatId(sale));
+    await press(page, 'Number or name', ...formatId(sale));
     await page.getByTestId('gate-tickets').getByRole('button', { name: 'Check in', exact: true }).first().click();
     await expect(page.locator('.gate-row').first()).toContainText('Checked in (manual)');
     await expect(await scan(page, codes[1]!)).toContainText('Checked in');
@@ -233,7 +233,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await expect(page.getByRole('heading', { name: 'Recent scans' })).toContainText('2 scans not yet reported');
     await press(page, 'Undo scan');
     await expect(inside).toContainText('1 inside');
-    await expect(await scan(page, '7100001')).toContainText(/its guest lists are as of \d+:\d\d/);
+    await expect(await scan(page, '7100001')).toContainText(/Guest lists as of \d+:\d\d/);
     await auditSizes('offline gate');
     await press(inside, 'Who came?');
     await expect(page.getByRole('dialog')).toContainText(/0 admitted · 1 inside.*as of its last contact/);
@@ -243,7 +243,10 @@ test('the screens say what an outage hides, and list the conflicts of an offline
 
   await test.step('a conflict is a notice until it is dismissed, and stays under Gate and in the log', async () => {
     cable.repair();
-    await expect(inside).toContainText(/3 inside.*Adult:\s2.*Copy or invalid ticket, let in offline:\s1/);
+    await expect(inside).toContainText('3 inside');
+    await press(inside, 'Who came?');
+    await expect(page.getByRole('dialog')).toContainText(/Adult2.*Copy or invalid ticket, let in offline1/);
+    await press(page.getByRole('dialog'), 'Close');
     await expect(page.getByText(/scans? not yet reported/)).toBeHidden();
     await expect.poll(async () => (await cluster.status(1)).reserve?.unreported).toEqual([]);
     await expect(inside).not.toContainText('missing');
@@ -254,7 +257,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await resize(app, page, 560, 860);
     await expect(button(page, '1 conflict')).toBeInViewport({ ratio: 0.99 });
     await press(page, '1 conflict');
-    await expect(page.getByRole('dialog')).toContainText(/admitted twice.*kiosk 1 at \d+:\d\d:\d\d\s[AP]M, and at kiosk 2/);
+    await expect(page.getByRole('dialog')).toContainText(/Used twiceKiosk 1\d+:\d\d:\d\d\s[AP]MKiosk 2/);
     await auditSizes('conflicts');
     await press(page, 'Close');
     await goToScreen(page, 'Log');
