@@ -25,6 +25,7 @@ import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } fro
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
+import { splitFirstClause } from '../ui/firstClause';
 import { capitalize, formatDate } from '../ui/format';
 import { isJoining, nameConnection, reachesMajority } from './connectionText';
 import { listAllowedScreens, type Page, type Screen } from './screens';
@@ -128,12 +129,8 @@ export function listStateNotices(
 
 /** Makes a message's first clause the title. A reader who is no manager is also told to fetch one. */
 function splitMessage(message: LocalizedMessage, isManager: boolean): Pick<Notice, 'title' | 'text'> {
-  const text = capitalize(messages.formatMessage(message));
-  // A name such as "Cup: final" must not end the title.
-  const values = message.values.map((value) => (typeof value === 'string' ? value.replaceAll(' ', '_') : value));
-  const endOfClause = new RegExp(messages.state.endOfClause);
-  const end = endOfClause.exec(messages.formatMessage({ ...message, values }))?.index ?? text.length;
-  return { title: text.slice(0, end), text: `${text.slice(end)}.${isManager ? '' : ` ${messages.state.tellManager}`}` };
+  const [title, rest] = splitFirstClause(message);
+  return { title, text: `${rest}.${isManager ? '' : ` ${messages.state.tellManager}`}` };
 }
 
 /**
