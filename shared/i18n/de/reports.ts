@@ -294,7 +294,6 @@ export const attendance: Catalogue['attendance'] = {
   admitted: (n) => `${n} eingelassen`,
   hint: 'Jeder Gast zählt einmal, beim ersten Einlass. Die Scans eines Eingangs ohne Verbindung zählen, sobald er wieder verbunden ist.',
   chooseEvent: 'Oben eine Veranstaltung wählen, um ihre Eingänge und Viertelstunden zu sehen.',
-  stale: 'Stand der letzten Verbindung',
   staleText:
     'Dieser Eingang hat keine Verbindung, daher sind die Zahlen auf dem Stand der letzten. Nur die Zahl der Anwesenden enthält seine Scans seither.',
   missing: (n) => `${n} ${n === 1 ? 'Eingang fehlt' : 'Eingänge fehlen'}`,

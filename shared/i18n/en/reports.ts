@@ -292,7 +292,6 @@ export const attendance = {
   admitted: (n: string) => `${n} admitted`,
   hint: 'Each guest counts once, at the first entry. The scans of a gate that is cut off count once it is back.',
   chooseEvent: 'Choose an event above to see its gates and quarter hours.',
-  stale: 'As of the last contact',
   staleText: 'This gate is cut off, so these figures are as of its last contact. Only the number inside includes its own scans since.',
   missing: (n: number) => `${n} ${n === 1 ? 'gate' : 'gates'} missing`,
   missingText: (gates: string) => `Missing from these figures: ${gates}. The scans of a gate that is cut off count once it is back.`,
