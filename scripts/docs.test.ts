@@ -50,9 +50,10 @@ it('every link leads to a file, and to a heading in it', () => {
 });
 
 it('the README leads to every page, and a page shows every picture', () => {
-  const listUnlinked = (glob: string, pages: string[]) => [
-    ...new Set(list(glob)).difference(new Set(pages.flatMap(listLinks).map(({ target }) => target))),
-  ];
+  const listUnlinked = (glob: string, pages: string[]) => {
+    const targets = pages.flatMap(listLinks).map(({ target }) => target);
+    return list(glob).filter((file) => !targets.includes(file));
+  };
   expect(listUnlinked('docs/*.md', ['README.md'])).toEqual([]);
   expect(listUnlinked('docs/pictures/*', PAGES)).toEqual([]);
 });
