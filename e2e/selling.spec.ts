@@ -126,7 +126,7 @@ test('a window shows which kiosks have agreed, also when the leader crashes; the
       .poll(async () => (await readCounters()).map((text) => /^Sold|Not sold/.exec(text)?.[0]).sort())
       .toEqual(['Not sold', 'Sold']);
     const loser = (await readCounters())[0]!.includes('Not sold') ? firstPage : secondPage;
-    await expect(loser.locator('.counter')).toContainText('sold out');
+    await expect(loser.locator('.counter')).toContainText('Sold out: final');
     await expect(eventTile(loser, 'final')).toContainText('Sold out');
     await expect(eventTile(loser, 'final')).toBeDisabled();
   });
