@@ -51,7 +51,7 @@ it.each([{ remaining: 0 }, { open: false }])('says that nothing can be held if t
   await open({ sales: [], hasMore: false }, { events: [makeEvent(fields)] });
   expect(textOf()).toContain('No event has tickets on sale');
   await tap('New hold');
-  expect(texts('dialog').join()).toContain('No event has tickets on sale');
+  expect(texts('.field-hint').join()).toContain('No event has tickets on sale');
 });
 
 it.each([OFFLINE, { connection: 'cut_off' } as const])(

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { CATALOGUES } from '../i18n';
+import { localized } from '../i18n/messages';
 import { AWAY, createSite, type Differences } from './fixtures';
-import { assessReadiness } from './readiness';
+import { assessReadiness, listLocalChecks } from './readiness';
 import type { SiteFacts } from './readyChecks';
 
 const HOUR_MS = 3_600_000;
@@ -253,4 +254,14 @@ it('says which kiosk lacks the key of a guest list, and which lists are empty or
     '2 lists, bad: Can’t check Presale',
   ]);
   expect(assess(kiosks, { lists }).kiosks[1]!.checks).toContainEqual(expect.objectContaining({ what: 'Has the key of Presale, Students' }));
+});
+
+it('gives doctor a warning as its text alone', () => {
+  const checks = listLocalChecks(createSite([{}], { warnings: [localized('keyring_not_saved')] }), NOW, CATALOGUES.en);
+  expect(checks).toContainEqual({
+    name: 'warnings',
+    state: 'warning',
+    what: expect.stringMatching(/^This kiosk can't save/),
+    remedy: null,
+  });
 });
