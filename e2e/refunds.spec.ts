@@ -113,7 +113,9 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   await goToScreen(page, 'Gate');
   await expect(page.getByTestId('verdict')).toBeVisible();
   await scan(lost);
-  await expect(page.getByTestId('verdict')).toContainText(/Replaced .* at kiosk 1 by Maria/);
+  await expect(page.getByTestId('verdict')).toContainText('Replaced ticket');
+  await press(page, /^Replaced ticket/);
+  await expect(page.locator('.gate-row')).toContainText(/Replaced .* at kiosk 1 by Maria/);
   await scan(replacement);
   await expect(page.getByTestId('verdict')).toContainText('Checked in');
 });
