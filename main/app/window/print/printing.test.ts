@@ -35,7 +35,7 @@ it("on Windows, the tests' CUPS server hides the machine's printers", async () =
   vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
   const findSpooler = (server: string | undefined) => {
     vi.stubEnv('CUPS_SERVER', server);
-    return createSystemDriver(expect.unreachable, windowsSpooler).spooler;
+    return createSystemDriver(() => expect.unreachable(), windowsSpooler).spooler;
   };
   expect(findSpooler(undefined)).toBe(windowsSpooler);
   expect((await findSpooler('/nowhere').printers()) ?? []).toEqual([]);
