@@ -22,7 +22,6 @@ import { KeyboardUser } from './helpers/keys';
 import { auditScreen } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
-import { expectReadable } from './helpers/reading';
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
   await cluster.openSite(1, 2, 3);
@@ -115,7 +114,7 @@ test("the leader's window is closed during sales: the others continue, and it ca
       .poll(async () => (await readCounters()).map((text) => /^Sold|Not sold/.exec(text)?.[0]).sort())
       .toEqual(['Not sold', 'Sold']);
     const loser = (await readCounters())[0]!.includes('Not sold') ? firstPage : secondPage;
-    await expect(loser.locator('.counter')).toContainText('sold out');
+    await expect(loser.locator('.counter')).toContainText('Sold out: final');
     await expect(eventTile(loser, 'final')).toContainText('Sold out');
     await expect(eventTile(loser, 'final')).toBeDisabled();
   });
@@ -257,7 +256,7 @@ test("printed tickets are readable, have the site's own line, and their code is 
   await putInCart(page, 98);
   // This is the viewport of the demo's half window. An ordinary window of that size would be zoomed.
   await page.setViewportSize({ width: 560, height: 428 });
-  await expectReadable(page, 'a count of two digits');
+  expect(await page.locator('.choice-count').evaluate((count) => count.scrollWidth - count.clientWidth), 'the count is cut').toBe(0);
   await resize(app, page, 1024, 600);
   await sell(page, 3, 'match');
   const dialog = printDialog(page);
