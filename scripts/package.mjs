@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { isReadyToRun } from './setup/build.mjs';
 import { findOwnCommand } from './setup/names.mjs';
 import { exitWithUsage } from './setup/options.mjs';
 import { appHomeFolder, ROOT, readJson } from './setup/paths.mjs';
@@ -53,7 +54,7 @@ async function main() {
   process.env.QUORUM_KIOSK_COMMAND = command;
   const [first = ''] = args;
   if (PROGRAMS.includes(first) && isSetUp) {
-    await (await import('./setup.mjs')).setup();
+    if (!isReadyToRun()) await (await import('./setup.mjs')).setup();
     return runHere('cli', ['--installed', ...args]);
   }
   if (first === 'kiosk' && isSetUp && !args.some((word) => /^(--site|--help|-h)(=|$)/.test(word)))

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { TestProcess } from '../e2e/harness/process';
 import { tempPath } from '../shared/testing/folder';
-import { SOURCES } from './setup/build.mjs';
+import { NOT_BUILT, SOURCES } from './setup/build.mjs';
 import { ROOT, readJson } from './setup/paths.mjs';
 
 /** Runs a built program, and returns its exit status and all its output. */
@@ -86,7 +86,8 @@ it('the build is renewed if any file of its programs changes', async () => {
   const folder = path.join(ROOT, 'out', 'main');
   const maps = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith('.map')).map((name) => path.join(folder, name));
   const bundled = maps.flatMap((map) => readJson(map).sources.map((source: string) => path.resolve(path.dirname(map), source)));
-  const isWatched = (file: string) => [...SOURCES, 'node_modules'].some((source) => file.startsWith(path.join(ROOT, source)));
+  const isWatched = (file: string) =>
+    !NOT_BUILT.test(file) && [...SOURCES, 'node_modules'].some((source) => file.startsWith(path.join(ROOT, source)));
   expect(bundled.length).toBeGreaterThan(0);
   expect(bundled.filter((file) => /\.(ts|mjs)$/.test(file) && !isWatched(file))).toEqual([]);
 });

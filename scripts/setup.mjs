@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import os from 'node:os';
 import path from 'node:path';
-import { assertBuilt, build, isBuildFresh } from './setup/build.mjs';
-import { areDependenciesFresh, installDependencies } from './setup/dependencies.mjs';
+import { assertBuilt, build, isReadyToRun } from './setup/build.mjs';
+import { installDependencies } from './setup/dependencies.mjs';
 import { makeUserFolder } from './setup/folders.mjs';
 import { adviseInstall, findChromium, findMissingPackages, installSystemPackages } from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
@@ -24,7 +24,7 @@ const PROBE_TIMEOUT_MS = 120_000;
  */
 export async function setup(needs = [], wantsFallback = false) {
   if (IS_PACKAGE) assertBuilt();
-  else if (!areDependenciesFresh() || !isBuildFresh()) await withCheckoutLock(() => installDependencies().then(build));
+  else if (!isReadyToRun()) await withCheckoutLock(() => installDependencies().then(build));
   await installSystemPackages(needs.filter((need) => need !== 'a current browser'));
   if (findMissingPackages(...needs.filter((need) => need === 'windows' || need === 'virtual displays')).length > 0)
     throw new SetupError('Install them, and try again.');

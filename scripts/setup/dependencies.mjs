@@ -2,11 +2,13 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
 import { makeUserFolder } from './folders.mjs';
-import { findProxyHost, STALL_TIMEOUT_MS, toDownloadError, UNKNOWN_CERTIFICATE } from './network.mjs';
 import { ROOT, readJson } from './paths.mjs';
 import { errorMessage, SetupError, step } from './report.mjs';
 
 /** @typedef {Record<string, { version: string, optional?: boolean }>} Packages by their folders */
+
+/** Every command asks this file whether the dependencies are fresh, and should not wait for Node's `https` to load. */
+const loadNetwork = () => import('./network.mjs');
 
 /**
  * Reports whether node_modules has what the lock file names, whoever has installed it. npm writes its list of installed packages last. An
@@ -32,7 +34,7 @@ export async function installDependencies() {
   if (areDependenciesFresh()) return;
   // npm would advise sudo.
   if (process.env.npm_config_cache) makeUserFolder(process.env.npm_config_cache, 'npm_config_cache');
-  const proxy = findProxyHost();
+  const proxy = (await loadNetwork()).findProxyHost();
   await step(`dependencies (npm ci${proxy === null ? '' : `, with the proxy ${proxy}`}; half a minute or more)`, async () => {
     if (proxy !== null) await checkProxy(proxy);
     // No dependency has a script that may run, and our own `prepare` would only do the next step's work. `npm pack` may pass a dry run on.
@@ -46,6 +48,7 @@ export async function installDependencies() {
 
 /** `npm ci` hangs, or retries for minutes, if it can't pass the proxy. Other failures may be passing. @param {string} proxy */
 async function checkProxy(proxy) {
+  const { STALL_TIMEOUT_MS, toDownloadError, UNKNOWN_CERTIFICATE } = await loadNetwork();
   // A registry may lack `ping`.
   const args = ['view', 'yauzl', 'version', '--loglevel=error', '--fetch-retries=0', '--no-update-notifier'];
   const output = await run('npm', args, { cwd: ROOT, timeoutMs: STALL_TIMEOUT_MS }).catch(errorMessage);

@@ -68,8 +68,6 @@ type DatePart = 'day' | 'month' | 'year';
 
 /** How a region writes numbers and dates. */
 interface Conventions {
-  /** The locale of the region's main language. */
-  readonly locale: string;
   readonly decimalMark: '.' | ',';
   /** The order in a date that has only digits. */
   readonly order: readonly DatePart[];
@@ -80,18 +78,24 @@ interface Conventions {
 
 const NUMERIC_DATE = { day: '2-digit', month: '2-digit', year: 'numeric' } as const;
 
-function getConventions(region: string): Conventions {
-  return remember(region, () => {
+/** Returns the locale of the region's main language. An amount needs no more, and is spared the time that the first date takes. */
+function getLocale(region: string): string {
+  return remember(`locale ${region}`, () => {
     const standIn = Object.entries(STAND_INS).find(([, regions]) => regions.split(' ').includes(region))?.[0];
     const own = `${new Intl.Locale('und', { region }).maximize().language}-${region}`;
-    const locale = standIn ?? Intl.NumberFormat.supportedLocalesOf(own)[0] ?? 'en-GB';
+    return standIn ?? Intl.NumberFormat.supportedLocalesOf(own)[0] ?? 'en-GB';
+  });
+}
+
+function getConventions(region: string): Conventions {
+  return remember(region, () => {
+    const locale = getLocale(region);
     const listParts = (options: Intl.DateTimeFormatOptions) =>
       getDateFormat(locale, options)
         .formatToParts(0)
         .flatMap(({ type }) => (type === 'day' || type === 'month' || type === 'year' ? [type] : []));
     const order = listParts(NUMERIC_DATE);
     return {
-      locale,
       decimalMark: getNumberFormat(locale, {}).format(1.5).includes(',') ? ',' : '.',
       order,
       // Sweden and Japan both write 2027-02-03, but only Sweden says "3 February".
@@ -130,7 +134,7 @@ export function getCsvSeparator(region: string): ',' | ';' {
 }
 
 export function formatNumber(value: number, region: string): string {
-  return simplify(getNumberFormat(getConventions(region).locale, {}).format(value));
+  return simplify(getNumberFormat(getLocale(region), {}).format(value));
 }
 
 /**
@@ -148,7 +152,7 @@ export function formatMoneyParts(cents: number, { currency, region }: MoneyForma
   const format = remember(`${region} ${currency} ${places}`, () => {
     const options = { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places } as const;
     const create = (currencyDisplay: 'narrowSymbol' | 'symbol' | 'code') =>
-      getNumberFormat(getConventions(region).locale, { ...options, currencyDisplay });
+      getNumberFormat(getLocale(region), { ...options, currencyDisplay });
     // Only a region's own dollar is a plain "$". A symbol in another alphabet gives way to the code, which readers of our languages know.
     const withSymbol = create(currency.startsWith(region) ? 'narrowSymbol' : 'symbol');
     return /(?!\p{Script=Latin})\p{L}|[\u0600-\u06ff]/u.test(withSymbol.format(1)) ? create('code') : withSymbol;
@@ -296,7 +300,7 @@ export function formatDateTime(
   const fields = DATE_STYLES[style];
   const addsYear = 'month' in fields && !('year' in fields) && formatYear(at, timeZone) !== formatYear(now, timeZone);
   const format = remember(`${style} ${addsYear} ${timeZone} ${region} ${language}`, () => {
-    const { locale, isMonthFirst, hourCycle } = getConventions(region);
+    const [locale, { isMonthFirst, hourCycle }] = [getLocale(region), getConventions(region)];
     // A bare "19" does not look like a time, and only English has a "7 PM": German would get "7 Uhr PM".
     const needsMinutes = 'hour' in fields && (hourCycle === 'h23' || language !== 'en');
     const clock = needsMinutes && ({ hour: hourCycle === 'h23' ? '2-digit' : 'numeric', minute: '2-digit' } as const);
@@ -315,7 +319,7 @@ export function keepWhole(text: string): string {
 
 /** Formats the day of a moment with digits only: "03/02/2027" in Britain, "2027-02-03" in Canada. It suits all languages. */
 export function formatNumericDate(at: Moment, { timeZone, region }: TimeFormat): string {
-  const text = getDateFormat(getConventions(region).locale, { ...NUMERIC_DATE, timeZone }).format(toDate(at));
+  const text = getDateFormat(getLocale(region), { ...NUMERIC_DATE, timeZone }).format(toDate(at));
   // Bulgarian, for one, adds an abbreviation for "year".
   return simplify(text).replace(/\s*\p{L}.*/u, '');
 }
@@ -339,7 +343,7 @@ export function getSheetFormats(site: MoneyFormat): Readonly<Record<'money' | 'd
 /** Returns the names of the months and weekdays that the region's spreadsheets may know, in lower case. */
 export function listCalendarWords(region: string): readonly string[] {
   return remember(`words ${region}`, () =>
-    [...new Set([...LANGUAGES, getConventions(region).locale])].flatMap((locale) => {
+    [...new Set([...LANGUAGES, getLocale(region)])].flatMap((locale) => {
       const format = getDateFormat(locale, { weekday: 'long', month: 'long', timeZone: 'UTC' });
       const shortFormat = getDateFormat(locale, { month: 'short', timeZone: 'UTC' });
       const days = Array.from({ length: 12 }, (_, month) => Date.UTC(2027, month, 1));

@@ -22,7 +22,6 @@ import { Connection, createClientRefusal } from './connection';
 import { addEarlierAttempt, formatProgress, formatResponse, formatSilence, formatUnlinked } from './format';
 import type { Execute } from './importArguments';
 import { collectShowResponse, startShow } from './show';
-import { ShowText } from './showText';
 
 const ID_BYTES = 6;
 const WATCH_INTERVAL_MS = 500;
@@ -253,6 +252,8 @@ export class Client {
     const show = await startShow(execute, request);
     if (!show.ok) return this.printResponse(line, show);
     const failure = await this.outputQueue.run(async () => {
+      // It is loaded on demand, because it brings all English texts with it.
+      const { ShowText } = await import('./showText');
       const text = new ShowText(request, show.firstResponse, connection.format);
       const write = (lines: readonly string[]) => lines.length > 0 && this.write(lines.join('\n'));
       await write(text.formatState());

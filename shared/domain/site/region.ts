@@ -27,7 +27,8 @@ export function isTimeZone(name: string): boolean {
   // Only newer runtimes accept an offset such as +01:00, and there are thousands of them.
   if (!/^[a-z]/.test(key)) return false;
   try {
-    new Intl.DateTimeFormat('en', { timeZone: name });
+    // The list lacks aliases, but a program's first formatter takes ten times as long as the list.
+    if (!listKnown('timeZone').includes(name)) new Intl.DateTimeFormat('en', { timeZone: name });
     validTimeZones.add(key);
     return true;
   } catch {
