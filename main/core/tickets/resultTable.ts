@@ -23,8 +23,9 @@ export function canStore(value: unknown): boolean {
   return new TextEncoder().encode(JSON.stringify(value)).length <= RESULT_BYTES_MAX;
 }
 
-/** Matches as much of a text as a row certainly has room for. */
-const PIECE_PATTERN = /.{1,15000}/gsu;
+/** A row certainly has room for this many characters. */
+const PIECE_LENGTH = 15_000;
+const PIECE_PATTERN = new RegExp(`.{1,${PIECE_LENGTH}}`, 'gsu');
 /** Ends a piece of a result that goes on in the next row. JSON never has this character. */
 const CONTINUED = '\n';
 
@@ -34,6 +35,8 @@ const CONTINUED = '\n';
  */
 export class ResultTable {
   private index = new RequestIndex();
+  /** The oldest row in the index. It may have been dropped since. */
+  private firstIndexed = 0;
 
   constructor(
     private readonly keptSlots: number,
@@ -45,6 +48,7 @@ export class ResultTable {
   /** Returns the result of a request, or null if it is unknown or has expired by slot `now`. */
   find(id: RequestId, now: Slot): StoredResult | null {
     const row = this.index.find(id, (candidate) => {
+      if (candidate < this.rows.first) return false;
       const reader = new RowReader(this.rows.read(candidate));
       return reader.u53() + this.keptSlots >= now && reader.matchesAscii(id);
     });
@@ -59,7 +63,8 @@ export class ResultTable {
       new RowWriter().u53(slot).ascii(key).text(identity).text(text).addTo(this.rows);
     const json = JSON.stringify(result);
     this.index.add(id, this.rows.count);
-    if (SLOT_BYTES + 1 + id.length + measureText(fingerprint) + measureText(json) <= ROW_BYTES_MAX) write(id, fingerprint, json);
+    const isShort = fingerprint.length + json.length <= PIECE_LENGTH;
+    if (isShort || SLOT_BYTES + 1 + id.length + measureText(fingerprint) + measureText(json) <= ROW_BYTES_MAX) write(id, fingerprint, json);
     else {
       // A decoder would drop a byte order mark at the start of a piece.
       const pieces = json.replaceAll('\ufeff', '\\ufeff').match(PIECE_PATTERN)!;
@@ -77,10 +82,14 @@ export class ResultTable {
 
   /** Frees the memory of expired results. It is called once per slot. */
   expire(slot: Slot): void {
-    if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).u53() + this.keptSlots < slot)) this.fillIndex();
+    const { rows } = this;
+    rows.dropWhile((last) => new RowReader(rows.read(last)).u53() + this.keptSlots < slot);
+    // Filling reads every row, so it waits until the index has as many dropped rows as kept ones.
+    if (rows.first - this.firstIndexed > rows.count - rows.first) this.fillIndex();
   }
 
   private fillIndex(): void {
+    this.firstIndexed = this.rows.first;
     this.index = new RequestIndex(this.rows.count - this.rows.first);
     this.rows.forEach((row, view, start) => {
       const idLength = view.getUint8(start + SLOT_BYTES);
