@@ -289,7 +289,7 @@ describe('a long history', () => {
   it('is written and read back whole, in several chunks', async () => {
     const file = tempPath('long.export');
     const written = await writeBackupFile(file, HEADER, Readable.from(long.entries), KEYS.signing);
-    expect(written.shop.snapshot()).toEqual(long.shop.snapshot());
+    expect(written.lines.verifier.shop.snapshot()).toEqual(long.shop.snapshot());
     const totals = { slots: long.entries.length, hash: long.shop.hash };
     expect(await auditOne(file, SITE)).toMatchObject({ finding: null, problems: [], signature: 'checked', totals });
   });

@@ -99,7 +99,7 @@ class HistoryReader {
   offlineWork: LedgerPlan = { stages: [], lost: [], shifts: [], notEntered: [], warnings: [] };
   unlogged = NOTHING_UNLOGGED;
   shiftNotes: readonly LocalizedMessage[] = [];
-  readonly verifier = new HistoryVerifier();
+  readonly verifier: HistoryVerifier;
   private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
   private signer: Signer | null = null;
@@ -112,6 +112,7 @@ class HistoryReader {
     private readonly source: HistorySource,
     private readonly anchor: TrustAnchor,
   ) {
+    this.verifier = source.verifier ?? new HistoryVerifier();
     this.signature = source.header === null ? 'none' : 'not_checked';
     this.notes.push(...listNotes(source));
     if (anchor.uid !== null && source.uid !== anchor.uid)

@@ -208,6 +208,17 @@ describe('an automatic backup', () => {
     expect(await listStick()).toEqual(afterThinning.slice(-1));
   });
 
+  it('does not count if another whole and signed backup of the same log reads back in its place', async () => {
+    const { writeBackup } = backupModule;
+    vi.spyOn(backupModule, 'writeBackup').mockImplementation(async (location, file, code) => {
+      const result = await writeBackup(location, file, code);
+      vi.setSystemTime(Date.now() + 1);
+      await writeBackup(location, file, code);
+      return result;
+    });
+    expect((await startOnStick()).state).toMatchObject({ lastGoodAt: null, error: { code: 'backup_read_back_wrong' } });
+  });
+
   it('does not count if it reads back differently', async () => {
     const { writeBackup } = backupModule;
     vi.spyOn(backupModule, 'writeBackup').mockImplementation(async (location, file, code) => {

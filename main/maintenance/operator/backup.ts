@@ -10,13 +10,14 @@ import { type Result, toFailure } from '../../io/site/load';
 import { readOwner } from '../../io/storage/format';
 import { APP_VERSION } from '../../lib/version';
 import { findUncertain, type HandedInLedger, NOTHING_UNLOGGED, planLedgers } from '../handIn';
-import { type HistoryEnd, HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
+import { type HistoryEnd, HistoryError, mayOverwriteWithBackup, type VerifiedLines, writeBackupFile } from './backupFile';
 import { type HistorySource, listNotes, openSource } from './source';
 
 export interface WrittenBackup {
   /** The last slot in the backup, and its hash. */
   readonly slots: number;
   readonly hash: string;
+  readonly lines: VerifiedLines;
   /** The numbers of offline sales and scans in the backup that are not in the log yet. */
   readonly offline: number;
   readonly scans: number;
@@ -69,14 +70,8 @@ export async function writeBackup(
       undecided,
       gaps,
     };
-    const { shop, ...result } = await writeBackupFile(
-      file,
-      header,
-      readFullHistory(source.value),
-      keys.ok ? keys.value.signing : null,
-      code,
-      sales,
-    );
+    const result = await writeBackupFile(file, header, readFullHistory(source.value), keys.ok ? keys.value.signing : null, code, sales);
+    const { shop } = result.lines.verifier;
     const uncertain = await findUncertain(uid, shop, unlogged);
     const { warnings } = planLedgers(shop, { ledgers, kiosk, uid, isOwnLog: true });
     const notes = [...listNotes(source.value), ...warnings.map((warning) => toEnglish(warning))];

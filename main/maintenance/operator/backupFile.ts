@@ -12,7 +12,6 @@ import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18
 import { APPLIED_ENTRY_BYTES_MAX, type AppliedEntry } from '../../core/formats/appliedEntry';
 import { scanRecordSchema } from '../../core/formats/ledger';
 import { undecidedEntrySchema } from '../../core/formats/values';
-import type { ShopReader } from '../../core/tickets';
 import { LineReader } from '../../io/client/protocol';
 import { isSignedBy } from '../../io/site/keys';
 import { type Result, toFailure } from '../../io/site/load';
@@ -86,6 +85,14 @@ export type HistoryEnd =
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
+/** The lines of a backup that was just written. */
+export interface VerifiedLines {
+  /** As in the trailer. */
+  readonly digest: string;
+  /** It has verified all entries, each as it was parsed from its line. */
+  readonly verifier: HistoryVerifier;
+}
+
 /** Thrown if a history is invalid or incomplete. No backup is written then. */
 export class HistoryError extends Error {}
 
@@ -97,7 +104,7 @@ function buildSignedMessage(uid: string, { slots, hash, digest }: Omit<BackupTra
  * Writes a backup atomically, and verifies each entry as it is written.
  * @param code the backup code to encrypt with, or null for no encryption
  * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
- * @returns the last slot, its hash, the state after it, and the number of offline sales written
+ * @returns the last slot, its hash, the number of offline sales written, and what was verified
  * @throws HistoryError, or a system error if the file can't be written
  */
 export async function writeBackupFile(
@@ -107,8 +114,9 @@ export async function writeBackupFile(
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly shop: ShopReader }> {
-  const digest = createHash('sha256');
+): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly lines: VerifiedLines }> {
+  const hasher = createHash('sha256');
+  let digest = '';
   const verifier = new HistoryVerifier();
   const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
@@ -117,15 +125,17 @@ export async function writeBackupFile(
   };
   const addToDigest = (text: string) => {
     const bytes = Buffer.from(text);
-    digest.update(bytes);
+    hasher.update(bytes);
     return bytes;
   };
   async function* generateChunks(): AsyncGenerator<Buffer | string> {
     let text = encodeLine({ export: 'quorum-kiosk', format: DATA_FORMAT, ...header });
     for await (const entry of entries) {
-      const finding = verifier.verify(entry);
+      const line = encodeLine(entry);
+      // Verify what a reader will get, so that a file with the same digest needs no second replay.
+      const finding = verifier.verify(JSON.parse(line));
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
-      text += encodeLine(entry);
+      text += line;
       if (text.length < CHUNK_LENGTH) continue;
       yield addToDigest(text);
       text = '';
@@ -134,7 +144,8 @@ export async function writeBackupFile(
     if (slots === 0) throw new HistoryError('the log has no entries yet');
     for (const sale of verifier.filterUnreported(offline)) text += encodeLine({ offline: sale });
     yield addToDigest(text);
-    const unsignedTrailer = { slots, hash, digest: digest.digest('hex') };
+    digest = hasher.digest('hex');
+    const unsignedTrailer = { slots, hash, digest };
     const signature = key === null ? null : sign(null, buildSignedMessage(header.uid, unsignedTrailer), key).toString('base64');
     yield `${JSON.stringify({ ...unsignedTrailer, signature })}\n`;
   }
@@ -143,8 +154,8 @@ export async function writeBackupFile(
   // The rejection can be ignored, because the same error is thrown when `gzip` is read below.
   void pipeline(Readable.from(generateChunks()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
-  const { slots, hash, shop } = verifier;
-  return { slots, hash, shop, offline: verifier.filterUnreported(offline).length };
+  const { slots, hash } = verifier;
+  return { slots, hash, offline: verifier.filterUnreported(offline).length, lines: { digest, verifier } };
 }
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
@@ -176,8 +187,11 @@ export function createOpenFailure(message: string, said: LocalizedMessage = loca
   return { ok: false, message, said };
 }
 
-/** Opens a backup, and decrypts it with `code` if necessary. */
-export async function openBackupFile(file: string, code: string | null): Promise<Result<BackupReader>> {
+/**
+ * Opens a backup, and decrypts it with `code` if necessary.
+ * @param verified the lines that were just written to it. No entry is then yielded, and the file is whole only if it has those very lines.
+ */
+export async function openBackupFile(file: string, code: string | null, verified?: VerifiedLines): Promise<Result<BackupReader>> {
   const notABackup = `${file} is not a backup of a site`;
   const isEncrypted = await isEncryptedFile(file).catch((error: NodeJS.ErrnoException) => error);
   if (isEncrypted instanceof Error) return createOpenFailure(`${notABackup} (${isEncrypted.code ?? isEncrypted.message})`);
@@ -211,8 +225,8 @@ export async function openBackupFile(file: string, code: string | null): Promise
           const sale = previousLine.startsWith('{"offline":')
             ? offlineSchema.safeParse(tryParseJson(previousLine)).data?.offline
             : undefined;
-          if (sale === undefined) yield tryParseJson(previousLine) ?? previousLine;
-          else offline.push(sale);
+          if (sale !== undefined) offline.push(sale);
+          else if (verified === undefined) yield tryParseJson(previousLine) ?? previousLine;
         }
         previousLine = line;
       }
@@ -222,7 +236,9 @@ export async function openBackupFile(file: string, code: string | null): Promise
     }
     const trailer = trailerSchema.safeParse(tryParseJson(previousLine ?? ''));
     if (!trailer.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
-    if (trailer.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
+    const actual = digest.digest('hex');
+    if (trailer.data.digest !== actual || (verified !== undefined && verified.digest !== actual))
+      return { kind: 'broken', what: 'the file was changed after it was written' };
     return { kind: 'whole', trailer: trailer.data, unlogged: { ledgers, sales: offline, scans, undecided } };
   }
   return { ok: true, value: { header: header.data, entries: readEntries() } };

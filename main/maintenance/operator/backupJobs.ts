@@ -14,7 +14,7 @@ import { describeTargetError, writeBackup } from './backup';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER, FILE_TIME_PATTERN } from './backupFile';
 import { backupRecordFile, readBackupRecord, selectObsolete, type VerifiedBackup } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
-import { openSource } from './source';
+import { openBackup } from './source';
 import { NO_TRUST_ANCHOR } from './trustAnchor';
 
 /**
@@ -140,14 +140,17 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
   }
 }
 
-/** Writes an encrypted backup and audits the file, as a restore would. Returns an error message, or null on success. */
+/**
+ * Writes an encrypted backup, reads all of it back, and audits it as a restore would. Its entries are replayed only once, while they are
+ * written. Returns an error message, or null on success.
+ */
 async function writeAndVerify(location: KioskLocation, file: string): Promise<LocalizedMessage | null> {
   const siteFolder = path.dirname(location.siteFile);
   const keys = readKeys(siteFolder, location.spec.id);
   if (!keys.ok) return keys.said;
   const written = await runTask('backup', () => writeBackup(location, file, keys.value.backupCode));
   if (!written.ok) return written.said;
-  const source = await openSource(file, keys.value.backupCode);
+  const source = await openBackup(file, keys.value.backupCode, written.value.lines);
   // The site file pins this kiosk's key. The keyring is left out, because a retired kiosk must still back up its unreported sales.
   const anchor = { ...NO_TRUST_ANCHOR, uid: location.site.uid, keys: buildKeyring(location.site).keys };
   const audit = source.ok ? (await runTask('verify', () => auditOne(source.value, anchor))).result : null;

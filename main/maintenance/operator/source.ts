@@ -7,7 +7,8 @@ import { exists } from '../../io/storage/files';
 import { readOwner } from '../../io/storage/format';
 import { isSetAside, SET_ASIDE_FOLDER } from '../../io/storage/setAside';
 import type { Unlogged } from '../handIn';
-import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
+import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile, type VerifiedLines } from './backupFile';
+import type { HistoryVerifier } from './historyVerifier';
 import { readOfflineWork } from './offlineWork';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
@@ -23,6 +24,8 @@ export interface HistorySource {
   readonly uid: string;
   readonly kiosk: number;
   readonly entries: AsyncGenerator<unknown, HistoryEnd>;
+  /** Set if the entries are verified already. `entries` then has only their end. */
+  readonly verifier?: HistoryVerifier | undefined;
   /** The backup's header, or null for a data folder. */
   readonly header: BackupHeader | null;
   readonly snapshot: StoredHistory['snapshot'];
@@ -42,15 +45,7 @@ export async function openSource(name: string, code: string | null = null, isFor
   const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error)
     return createOpenFailure(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
-  if (!stats.isDirectory()) {
-    const backup = await openBackupFile(name, code);
-    if (!backup.ok) return backup;
-    const { header, entries } = backup.value;
-    return {
-      ok: true,
-      value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries, notes: [], gaps: header.gaps ?? [] },
-    };
-  }
+  if (!stats.isDirectory()) return openBackup(name, code);
   try {
     return await openFolder(name, isForBackup);
   } catch (error) {
@@ -58,6 +53,15 @@ export async function openSource(name: string, code: string | null = null, isFor
     const { code, message } = error as NodeJS.ErrnoException;
     return createOpenFailure(`can't read ${name} (${code ?? message}): check the disk, and that this user may read the folder`);
   }
+}
+
+/** @param verified see `openBackupFile` */
+export async function openBackup(name: string, code: string | null, verified?: VerifiedLines): Promise<Result<HistorySource>> {
+  const backup = await openBackupFile(name, code, verified);
+  if (!backup.ok) return backup;
+  const { header, entries } = backup.value;
+  const { uid, kiosk, gaps = [] } = header;
+  return { ok: true, value: { name, uid, kiosk, header, snapshot: null, entries, verifier: verified?.verifier, notes: [], gaps } };
 }
 
 /** @throws StorageError if the folder has another version's format, or the system's error */
