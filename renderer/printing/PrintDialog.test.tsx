@@ -1,3 +1,4 @@
+import { act } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../shared/api/printing';
 import { messages } from '../messages';
@@ -14,6 +15,7 @@ async function open(answers: Answers = {}, isBesideResult = false) {
   const { rerender } = await render(dialog([]), {
     sale: makeSale(),
     tickets: [makePreview(1), makePreview(2)],
+    ticketPicture: ({ number, copy }) => `${copy}-${number}`,
     print: ['1', '2'],
     printDecision: [],
     ...answers,
@@ -69,6 +71,27 @@ it('prints the tickets that stay ticked, once for a double tap', async () => {
       ],
     },
   ]);
+});
+
+it('draws only the tickets that come into view, and as they were when Print was tapped', async () => {
+  const show = new Map<Element | null, () => void>();
+  class Observer {
+    constructor(readonly onChange: (entries: readonly object[]) => void) {}
+    observe = (blank: Element) => show.set(blank.parentElement, () => this.onChange([{ isIntersecting: true }]));
+    disconnect = () => undefined;
+  }
+  vi.spyOn(globalThis, 'IntersectionObserver').mockImplementation(Observer as never);
+  const makePreviews = (copy: number) => Array.from({ length: 97 }, (_, index) => makePreview(index + 1, { copy }));
+  const { showJobs } = await open({ tickets: makePreviews(0), print: ['1'] });
+  await tap('Print');
+  kiosk.answer({ sale: makeSale({ receipts: 1 }), tickets: makePreviews(1) });
+  showJobs([makeJob(1, 'done')]);
+  await kiosk.push('printQueue', makePrintQueue());
+  expect(kiosk.calls('tickets')).toHaveLength(2);
+  await act(async () => show.get(findAll('.preview')[49]!)!());
+  const drawn = [1, 2, 3, 4, 5, 50];
+  expect(kiosk.calls('ticketPicture').map(({ number }) => number)).toEqual(drawn);
+  expect(findAll('img').map((image) => image.getAttribute('src')?.split(',')[1])).toEqual(drawn.map((number) => `0-${number}`));
 });
 
 it('prints a receipt on the chosen printer and paper, and still offers the tickets', async () => {

@@ -1,6 +1,6 @@
 import { keepPreviousData } from '@tanstack/react-query';
-import { Check, CircleAlert, CircleCheckBig, CircleHelp, Hourglass, type LucideIcon, Pointer, Printer, Receipt, Send } from 'lucide-react';
-import { type ComponentProps, type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
+import { CircleAlert, CircleCheckBig, CircleHelp, Hourglass, type LucideIcon, Pointer, Printer, Receipt, Send } from 'lucide-react';
+import { type ComponentProps, type ReactNode, useContext, useRef, useState } from 'react';
 import type { TicketPreview } from '../../shared/api/ipc';
 import {
   choosePrinter,
@@ -42,9 +42,10 @@ import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
 import { SelectField } from '../ui/fields';
 import { joinFacts } from '../ui/format';
-import { ScrollRegion, StatusLine } from '../ui/layout';
-import { AllButton, bindTicks, type Ticks } from '../ui/ticks';
+import { StatusLine } from '../ui/layout';
+import { AllButton, bindTicks } from '../ui/ticks';
 import { assessPrint, isAmong, type PrintAssessment, type PrintFacts } from './assessPrint';
+import { Previews } from './Previews';
 
 /** The value of the "PDF to a folder" option in the printer list. Printer names are never empty, so it can't clash with one. */
 const PDF_FOLDER_OPTION = '';
@@ -143,7 +144,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
         <PickedUpWarning sale={saleView} isTooLate={isTooLate} />
       )}
       {print.main === 'print' && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
-      <Previews {...print} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
+      <Previews {...print} sale={sale} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
       <Status {...print} printers={queue.printers} chosen={printerView} error={error} onError={setPrintError} />
       <div className={print.main === 'ask' ? 'print-actions guards-taps' : 'print-actions'}>
         {printerView !== undefined && isPrinterUsable(printerView.state) && !isChoosing && choice === null ? (
@@ -184,7 +185,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
 
 const isPrintingReceipt = (job: PrintJob) => job.kind === 'receipt' && isInProgress(job);
 
-/** Loads a sale and its previews. Those are slow to render, so they are refetched only when this sale changes, and not while it prints. */
+/** Loads a sale and its previews. Those are refetched only when this sale changes, and not while it prints. */
 function useTickets(sale: string, isPrinting: boolean) {
   const { data: saleView, isPending } = useRoute('sale', sale);
   const { data: tickets, error } = useQuery({
@@ -281,50 +282,6 @@ function CopyWarning({ tickets, sale }: { tickets: readonly TicketPreview[]; sal
   const copyNumber = copies[0]!.copy;
   const hasSameCopyNumber = copies.length === tickets.length && copies.every(({ copy }) => copy === copyNumber);
   return <p className="dialog-warning">{hasSameCopyNumber ? messages.print.copies(copyNumber) : messages.print.someCopies}</p>;
-}
-
-interface PreviewsProps extends PrintAssessment {
-  readonly frozen: readonly TicketPreview[];
-  readonly hasFailed: boolean;
-  readonly ticks: Ticks<TicketPreview>;
-}
-
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
-}
-
-function Previews({ tickets, marks, main, isRefunded, frozen, hasFailed, ticks }: PreviewsProps) {
-  // Memoize the image URLs, because a sale can have a hundred previews.
-  const images = useMemo(() => {
-    const svgs = new Map(frozen.map((ticket) => [ticketKey(ticket), ticket.svg]));
-    return tickets?.map((ticket) => `data:image/svg+xml,${encodeURIComponent(svgs.get(ticketKey(ticket)) ?? ticket.svg)}`);
-  }, [tickets, frozen]);
-  return (
-    <ScrollRegion className="previews" style={{ '--count': tickets?.length } as CSSProperties} aria-label={messages.print.previews}>
-      {!tickets && <p className="previews-empty">{hasFailed ? messages.print.noTickets : messages.print.loading}</p>}
-      {tickets?.map((ticket, index) => {
-        const { checked: isTicked, onChecked } = ticks([ticket]);
-        const mark = marks[index];
-        const markText = mark && (mark === 'waiting' ? messages.print.waiting : messages.print.progressLabels[mark]);
-        return (
-          <button
-            key={ticketKey(ticket)}
-            type="button"
-            className="preview"
-            ref={index === marks.indexOf('waiting') ? scrollIntoView : undefined}
-            disabled={isRefunded}
-            aria-pressed={isTicked}
-            aria-label={[messages.print.choose(ticket.number, isTicked), markText].filter(Boolean).join(', ')}
-            onClick={() => onChecked(!isTicked)}
-          >
-            <img alt={messages.print.preview(ticket.number)} src={images?.[index]} />
-            {isTicked && main !== 'wait' && <Check className="preview-tick" aria-hidden="true" />}
-            {mark && <span className={mark === 'waiting' ? 'preview-waiting' : 'preview-mark'}>{markText}</span>}
-          </button>
-        );
-      })}
-    </ScrollRegion>
-  );
 }
 
 interface StatusProps extends PrintAssessment, Pick<AnswersProps, 'onError'> {

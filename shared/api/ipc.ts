@@ -42,13 +42,12 @@ export interface Bridge {
  */
 export type WindowMode = 'plain' | 'counter' | 'demo';
 
+/** What the print dialog knows of a ticket. The route `ticketPicture` draws it. */
 export interface TicketPreview {
   readonly event: string;
   readonly number: number;
   /** The text of the QR code. */
   readonly code: string;
-  /** The ticket as an SVG image of 80 x 127 mm. */
-  readonly svg: string;
   /** The copy number that the next print would have: 0 is the original, and n is marked "COPY n". */
   readonly copy: number;
   /** True if the original has not been claimed yet, but only another kiosk may print it. This kiosk then prints a copy. */

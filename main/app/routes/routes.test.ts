@@ -243,7 +243,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
     imports importFiles importFile stepUpdate restartForUpdate startOver sale refundFacts search codeLength gateGroups ticketCategory willCall
     gateTickets refunds report movements soldByPrice refundable attendance isShiftClosed lastCount shifts
     deposits deposit printDepositSlip printDropSlip printShiftReport shiftReport exportCsv
-    exportWorkbook exportPdf openFile tickets print
+    exportWorkbook exportPdf openFile tickets ticketPicture print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode
     printEmergencySheet backupProgress backUpNow setCable setSlowMotion setSplit stoppedKiosks guide setGuide noteSaleAttempt
     noteShownLog startKiosk changeDemo`;

@@ -3,7 +3,7 @@ export { layOutDepositSlip } from './depositSlip';
 export { type Driver, type Drivers, findDriver, printPage, testReceiptPrinter, testUsbCandidate } from './drivers';
 export { layOutDropSlip } from './dropSlip';
 export { listForeignPrinters, ReceiptSpooler } from './escpos/spooler';
-export { type DocumentRenderer, type PageDeps, renderJob, renderSlips, renderTicketPreviews } from './pages';
+export { type DocumentRenderer, drawTicketPreview, listTicketPreviews, type PageDeps, renderJob, renderSlips } from './pages';
 export { PrintQueue } from './queue';
 export { layOutShiftReport } from './shiftReport';
 export { layOutEmergencySheet, layOutTestPage } from './singlePages';

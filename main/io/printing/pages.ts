@@ -47,10 +47,10 @@ const SHEET_MARGIN_MM = 12.7;
 const PADDING_MM = 4;
 
 /**
- * Returns previews of a sale's unrefunded tickets. Each looks as it would if it were printed now, either as an original or as a copy.
+ * Returns previews of a sale's unrefunded tickets. Each is as it would be if it were printed now, either an original or a copy.
  * @param hasOtherOwner true if only another kiosk may print the originals. This kiosk can then print only copies
  */
-export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): Promise<readonly TicketPreview[]> {
+export function listTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): Promise<readonly TicketPreview[]> {
   const tickets = sale.items
     .flatMap((item) => item.tickets.map((number, ticketIndex) => ({ item, number, ticketIndex })))
     .filter(({ item, ticketIndex }) => sale.status !== 'live' || item.states[ticketIndex] !== 'void');
@@ -67,9 +67,18 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
       isOriginalAtOtherKiosk,
       isPrinted: item.confirmed[ticketIndex] ?? false,
       ...(isUsedUp(item, ticketIndex) && { isUsedUp: true as const }),
-      svg: drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, deps)),
     };
   });
+}
+
+/** Draws a preview as an SVG image of 80 x 127 mm. Returns null if the sale has no such ticket. */
+export function drawTicketPreview(
+  sale: SaleView,
+  { event, number, code, copy }: Pick<TicketPreview, 'event' | 'number' | 'code' | 'copy'>,
+  context: PrintContext,
+): string | null {
+  const item = sale.items.find((other) => other.event === event && other.tickets.includes(number));
+  return item === undefined ? null : drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, context));
 }
 
 /**

@@ -6,7 +6,7 @@ import { REGIONS } from '../../../shared/domain/site/region';
 import { LANGUAGES } from '../../../shared/i18n/languages';
 import { sample } from '../../../shared/testing/depth';
 import { formatPrice } from './format';
-import { layOutEmergencySheet, layOutTestPage, type PageDeps, renderSlips, renderTicketPreviews } from './index';
+import { drawTicketPreview, layOutEmergencySheet, layOutTestPage, listTicketPreviews, type PageDeps, renderSlips } from './index';
 import { type DocumentRenderer, type PageFormat, renderJob } from './pages';
 import { layOutReceipt } from './receipt';
 import { drawSlip, type Slip } from './slip';
@@ -63,6 +63,11 @@ const NAMES = [
   'Universitätssportzentrum Schwäbisch Gmünd-Nord, Halle 3',
   '東京大学 対 京都大学 サッカー定期戦 第百回記念大会',
 ];
+
+async function renderTicketPreviews(...[sale, deps, hasOtherOwner]: Parameters<typeof listTicketPreviews>) {
+  const previews = await listTicketPreviews(sale, deps, hasOtherOwner);
+  return previews.map((preview) => ({ ...preview, svg: drawTicketPreview(sale, preview, deps)! }));
+}
 
 const PREVIEWS = await renderTicketPreviews(SALE, DEPS);
 
@@ -235,7 +240,7 @@ describe('a page', () => {
   // A hundred tickets take longer than the followers wait for their leader's heartbeat.
   it.each([
     ['job', (deps: PageDeps) => capture((printer) => renderJob(job, SALE, deps, printer))],
-    ['preview', (deps: PageDeps) => renderTicketPreviews(SALE, deps)],
+    ['preview', (deps: PageDeps) => listTicketPreviews(SALE, deps)],
   ])('of a %s lets the kiosk work between its tickets', async (_, draw) => {
     const steps: string[] = [];
     vi.spyOn(performance, 'now').mockImplementation(() => 10 * steps.length);

@@ -5,7 +5,7 @@ import { makePrintJob } from '../../testing/fixtures';
 export const LASER: PrinterView = { name: 'laser', label: 'Laser', isDefault: false, state: 'ready', detail: null };
 
 export function makePreview(number: number, fields: Partial<TicketPreview> = {}): TicketPreview {
-  return { event: 'match', number, code: '', svg: `${number}`, copy: 0, isOriginalAtOtherKiosk: false, isPrinted: false, ...fields };
+  return { event: 'match', number, code: '', copy: 0, isOriginalAtOtherKiosk: false, isPrinted: false, ...fields };
 }
 
 /** A job for one ticket on `LASER`. Its id is the ticket's number. */

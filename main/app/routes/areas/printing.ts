@@ -3,12 +3,12 @@ import { type Access, hasAccess, PRINT_ACCESS } from '../../../../shared/api/acc
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { PRINT_DECISIONS } from '../../../../shared/api/printing';
 import { ticketsSchema } from '../../../../shared/commands/fields.format';
-import { MAX_TICKETS_PER_BUY } from '../../../../shared/constants';
+import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../../../shared/constants';
 import { saleIdSchema } from '../../../../shared/domain/ids';
 import { PAPER_TYPES } from '../../../../shared/domain/sales/paper';
 import { awaitsPickUp, isPickedUpElsewhere } from '../../../../shared/domain/sales/willCall';
 import { AppError, appError } from '../../../../shared/i18n/messages';
-import { type PageDeps, renderTicketPreviews } from '../../../io/printing';
+import { drawTicketPreview, listTicketPreviews, type PageDeps } from '../../../io/printing';
 import { includesTicket, type TicketRef } from '../../../io/printing/jobs';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
@@ -19,6 +19,11 @@ import { printDropSlip, printShiftReport } from './shifts';
 
 /** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
 const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPER_TYPES) });
+const pictureRequestSchema = ticketsSchema.element.extend({
+  sale: saleIdSchema,
+  code: z.string().max(CODE_LENGTH_MAX),
+  copy: z.int().min(0),
+});
 /** If `tickets` is omitted, all of the sale's tickets are printed. */
 const printRequestSchema = printChoiceSchema.extend({
   sale: saleIdSchema,
@@ -70,8 +75,12 @@ export function createPrintRoutes(deps: RouteDeps) {
       // A preview with a valid code could be used as a copy, so already printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
         mayReprint || getPrintAccess(id, [ticket]) === PRINT_ACCESS ? printDeps.encodeTicket(ticket) : 'PREVIEW';
-      return renderTicketPreviews(findPrintableSale(id), { ...printDeps, encodeTicket }, kiosk.hasOtherOwner(id));
+      return listTicketPreviews(findPrintableSale(id), { ...printDeps, encodeTicket }, kiosk.hasOtherOwner(id));
     }),
+    /** Draws one preview. The page brings the code that `tickets` has given it, so the picture tells it no code that it may not have. */
+    ticketPicture: route(PRINT_ACCESS, pictureRequestSchema, ({ sale, ...ticket }) =>
+      drawTicketPreview(findPrintableSale(sale), ticket, getPrintDeps()),
+    ),
     /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(
       (order) => (isHandOver(order) ? PRINT_ACCESS : getPrintAccess(order.sale, order.tickets, order.receipt)),

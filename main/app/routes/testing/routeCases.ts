@@ -95,6 +95,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   exportPdf: { roles: 'sell reports', validArgument: { subject: { what: 'shift', shift: 1, z: null }, heading: 'Hall', drive: null } },
   openFile: { roles: PRINT_ROLES, validArgument: '/data/tickets/sale.pdf', anyText: true },
   tickets: { roles: PRINT_ROLES, validArgument: '2.1' },
+  ticketPicture: { roles: PRINT_ROLES, validArgument: { sale: '2.1', event: 'match', number: 1, code: 'PREVIEW', copy: 0 } },
   print: {
     roles: PRINT_ROLES,
     validArgument: { sale: '2.1', tickets: [{ event: 'match', number: 1 }], receipt: false, printer: null, paper: 'roll80' },
