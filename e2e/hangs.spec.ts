@@ -105,6 +105,8 @@ test(
       await expect.poll(readAmount).toBe('$36.00');
       expect(await pagePid(app, true)).not.toBe(pid);
     }
+    const readNotice = "(root => (root.replaceChildren(), getComputedStyle(root, '::before').content))(document.getElementById('root'))";
+    expect(await runInPage(app, readNotice), 'what the page said before its script ran').toContain('Reloading the screen');
   },
 );
 

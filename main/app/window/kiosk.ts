@@ -17,6 +17,7 @@ import { app, openPath, powerMonitor } from './electron';
 import { beginExit, exitApp, exitWithError, noteStopRequest, quitOnRequest } from './exit';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
+import { setReloadNotice } from './pageWatchdog';
 import { createBitmapRenderer, encodeBand, warmUpBitmapRenderer } from './print/bitmap';
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfRenderer, printWindowToPdf } from './print/pdf';
@@ -131,9 +132,10 @@ export async function startKioskInWorker(
     onUpdate(route, update) {
       if (isShowingKiosk()) ipc.send(route, update);
     },
-    onMenuTexts(texts) {
+    onTexts(menu, reloadNotice) {
+      setReloadNotice(reloadNotice);
       // In `counter` mode, the window has no menu.
-      if (mode !== 'counter') setupMenu(texts, quitOnRequest);
+      if (mode !== 'counter') setupMenu(menu, quitOnRequest);
     },
     onStopping() {
       // Unless this thread has begun it, the stop comes from *Exit* or the command `stop`.

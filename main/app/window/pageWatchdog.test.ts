@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { keepPageLoaded } from './pageWatchdog';
+import { keepPageLoaded, setReloadNotice } from './pageWatchdog';
 
 vi.mock('./electron', () => ({
   app: {
@@ -82,6 +82,16 @@ it.each<[string, ...unknown[]]>([
   page.closed = true;
   await vi.runAllTimersAsync();
   expect(page.loads).toBe(12);
+});
+
+it('tells a page that is loaded again to say so, but not the first', () => {
+  const { webContents } = watchedPage();
+  const run = vi.spyOn(webContents.mainFrame, 'executeJavaScript');
+  setReloadNotice('Reloading');
+  for (const count of [0, 1]) {
+    webContents.emit('did-navigate', {}, 'app://kiosk/');
+    expect(run.mock.calls).toEqual(Array(count).fill([expect.stringContaining('Reloading')]));
+  }
 });
 
 it('kills a page that responds but never finishes loading', async () => {

@@ -28,6 +28,20 @@ const PING_SCRIPT = `window.pingsSinceFrame = document.body === null ? 0 : (wind
 if (window.pingsSinceFrame === ${PINGS_PER_FRAME}) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
 window.pingsSinceFrame > ${PINGS_PER_FRAME}`;
 
+/** What a page says while it is loaded again. The kiosk's thread knows the language. */
+let reloadNotice: string | null = null;
+
+export function setReloadNotice(text: string): void {
+  reloadNotice = text;
+}
+
+/** Gives the text to frame.css. On a busy machine the page's own script takes seconds, and this one needs not even an element. */
+function showReloadNotice(contents: WebContents, text: string): void {
+  const rule = JSON.stringify(`:root { --reload-notice: ${JSON.stringify(text)} }`);
+  const script = `document.adoptedStyleSheets = [new CSSStyleSheet()]; document.adoptedStyleSheets[0].replaceSync(${rule})`;
+  contents.mainFrame.executeJavaScript(script).catch(() => undefined);
+}
+
 /**
  * Loads `url` in a window, and reloads it whenever the page crashes, hangs, fails to load or navigates away, until the window is closed. If
  * Chromium can no longer start pages, only a restart helps, so this throws an uncaught error to end the process.
@@ -36,6 +50,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   const contents = window.webContents;
   let missedPings = 0;
   let failedLaunches = 0;
+  let loadCount = 0;
   let reloadedAt = Number.NEGATIVE_INFINITY;
   let pendingReload: NodeJS.Timeout | undefined;
   const onFrameReport = createFrameWatchdog(window, log);
@@ -66,6 +81,8 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   // Navigation is normally blocked in `will-navigate`, but Chromium skips that event for `about:blank`.
   contents.on('did-navigate', (_event, address) => {
     if (address !== url) reload(`changed to ${address}`);
+    else if (loadCount > 0 && reloadNotice !== null) showReloadNotice(contents, reloadNotice);
+    loadCount += 1;
   });
 
   // Detect hangs with pings, because Electron's `unresponsive` event fires only after user input, and too late. Pings are counted rather

@@ -64,7 +64,7 @@ export interface MainThread extends Desktop, Omit<KioskLifecycle, 'isInstalled'>
   /** Called while the kiosk is still starting, with the routes that can already be served. */
   onStartupRoutes(routes: readonly string[]): void;
   onUpdate(route: string, update: RouteUpdate): void;
-  onMenuTexts(texts: Catalogue['menu']): void;
+  onTexts(menu: Catalogue['menu'], reloadNotice: string): void;
   /** Zooms the window to a text size, in per cent. */
   setTextSize(textSize: number): void;
   /** Stops the kiosk, and starts the program again. */
@@ -189,8 +189,9 @@ function setupServices(
 ): WindowParts {
   void kiosk.stopped.then(main.onStopped);
   const language = () => settings.get().language ?? systemLanguage;
-  void main.onMenuTexts(CATALOGUES[language()].menu);
-  settings.subscribe(() => void main.onMenuTexts(CATALOGUES[language()].menu));
+  const sendTexts = () => void main.onTexts(CATALOGUES[language()].menu, CATALOGUES[language()].state.reloading);
+  sendTexts();
+  settings.subscribe(sendTexts);
 
   const renderPdf: DocumentRenderer = (pages, size) => main.renderPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;

@@ -112,6 +112,7 @@ export const majority: Catalogue['majority'] = {
 
 export const state: Catalogue['state'] = {
   loading: 'Startet …',
+  reloading: 'Die Anzeige wird neu geladen. Kein Verkauf geht verloren.',
   cantStart: 'Dieser Kiosk kann nicht starten und versucht es weiter',
   problem: 'Dieser Kiosk wurde gestoppt',
   bootstrapping: 'Der Standort ist noch nicht eröffnet',

@@ -111,6 +111,7 @@ export const majority = {
 
 export const state = {
   loading: 'Starting …',
+  reloading: 'Reloading the screen. No sale is lost.',
   cantStart: "This kiosk can't start; it keeps trying",
   problem: 'This kiosk has stopped',
   bootstrapping: 'The site is not open yet',
