@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { unwrap } from '../../main/app/cli/command';
 import { readKeys } from '../../main/io/site/keyFiles';
@@ -12,7 +12,7 @@ import { Site } from '../harness/site';
 import { ROOT } from './app';
 import type { Options } from './options';
 import { listComingGames, tellSeasons } from './pastSeasons';
-import { compareSamples, measureInterleaved, type Row } from './report';
+import { compareSamples, measureInterleaved, type Row, toBaselineRow } from './report';
 import { logProgress, time } from './system';
 
 const KIOSK = 1;
@@ -21,6 +21,8 @@ const SALES_PER_SEASON = 100_000;
 /** A baseline may lack the newest commands, and would refuse a log that turns them on. */
 const BASELINE_VERSION = COMMANDS_VERSION - 1;
 const NPM_RUNS_PER_PASS = 2;
+const CLIENT_RUNS_PER_PASS = 3;
+const CLIENT_LINES = ['buy 1', '--json buy 1', 'status', '--json status', 'show --last 5', '--json show --last 5'];
 const GUEST_COUNT = 1_000;
 const NPM_BUY = 'npm run -s client -- 1 buy 1';
 /** The most that a command may take of the baseline's time, at a new site and at one with many sales. */
@@ -81,6 +83,42 @@ export async function measureCommands(folder: string, { count, passes, baseline 
     }
   }
   return rows;
+}
+
+/** Times the client's usual commands at a new site, by each way to start it. */
+export async function measureClient(folder: string, { passes, baseline }: Options): Promise<Row[]> {
+  const site = new Site(path.join(folder, 'site'));
+  await site.createFiles({ kiosks: 1, events: ['cup=1000000:1200'] });
+  const ways = (baseline === undefined ? [ROOT] : [ROOT, baseline]).flatMap((checkout, index) => {
+    // The npm package is a checkout without its sources.
+    const copy = path.join(folder, `package-${index}`);
+    for (const name of ['package.json', 'scripts', 'out']) cpSync(path.join(checkout, name), path.join(copy, name), { recursive: true });
+    const toWay = (name: string, command: Command, line: string) => ({
+      what: `${name} ${line}`,
+      checkout,
+      command: [...command, ...site.kioskArgs(KIOSK), ...line.split(' ')] as Command,
+    });
+    return [
+      ...CLIENT_LINES.map((line) => toWay('quorum-kiosk client', [process.execPath, `${copy}/scripts/quorum-kiosk.mjs`, 'client'], line)),
+      toWay('cli.js client', programCommand('client', path.join(checkout, 'out/main')), 'buy 1'),
+      toWay('npm run -s client --', ['npm', 'run', '-s', 'client', '--'], 'buy 1'),
+    ];
+  });
+  try {
+    await site.start(KIOSK);
+    const contenders = [{ command: [process.execPath, '-e', '0'] as Command, checkout: ROOT }, ...ways];
+    const measure = (runs: number) =>
+      measureInterleaved(contenders, runs, ({ command, checkout }) => time(() => execute(command, checkout)));
+    // The first run fills the code cache.
+    await measure(1);
+    const [bare, ...results] = await measure(CLIENT_RUNS_PER_PASS * passes);
+    return ways.map(({ what, checkout }, index) => {
+      const row = { what, unit: 'ms', samples: results[index]!, reference: { name: 'node -e 0', samples: bare! } };
+      return checkout === ROOT ? row : toBaselineRow(row);
+    });
+  } finally {
+    await site.remove();
+  }
 }
 
 /** Returns the standard output. @throws Error if the command fails, because a refusal is quicker than the work */

@@ -6,7 +6,7 @@ import { FAILURE_STATUS, runProgram, UsageError } from '../../main/app/cli/comma
 import { measureActions } from './actions';
 import { ROOT } from './app';
 import { measureChecks } from './bankChecks';
-import { measureCommands } from './commands';
+import { measureClient, measureCommands } from './commands';
 import { measureEvening, measureFailover, measureLatency, measureNetwork } from './compare';
 import { measureCounter } from './counter';
 import { measureDeposit } from './deposit';
@@ -21,6 +21,7 @@ import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
 import { measurePaper } from './paper';
 import { measurePassList } from './passList';
+import { measurePreview } from './preview';
 import { measureRendering } from './render';
 import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
 import { measureSeasons } from './seasons';
@@ -46,6 +47,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
     start: measureStart,
     click: withBaseline(measureTaps),
     render: measureRendering,
+    preview: withBaseline(measurePreview),
     gate: measureGate,
     groups: measureGroups,
     memory: measureMemory,
@@ -57,6 +59,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   },
   growth: {
     sales: measureGrowth,
+    client: measureClient,
     commands: measureCommands,
     seasons: measureSeasons,
     actions: measureActions,

@@ -29,6 +29,7 @@ Benches and their parts:
   window      start     the start of a kiosk next to an empty window, --rounds times
               click     from a tap to the result and to the printed tickets, for ten sales per round
               render    components rendered and the page's processor time for a tap, a sale and another counter's sale
+              preview   the processor time of a sale of 97 tickets with its preview, next to one of three
               gate      from a scanner's first key to the verdict at 5, 10 and 20 ms a key, for --rounds tickets each
               groups    admitting a group of 100 next to one scan, --rounds times, at a new site and after ten seasons
               memory    before and after --count sales
@@ -38,6 +39,7 @@ Benches and their parts:
               will-call a name among 2,000 waiting sales, a sale for pick-up and its hand-over, after no and ten seasons
               paper     from a tap to 1, 4 and 20 tickets at a receipt printer, with slow disks and links; needs root
   growth      sales     memory, pauses, restart and search at a tenth of --count sales, and at all of them
+              client    one command of the client, as the npm package, cli.js and npm run it, next to a bare node -e 0
               commands  the commands of a terminal at a new site, after --count sales, and after a season for each 100,000 of them
               seasons   the start, memory, a sale and the opening of each screen after ten seasons, next to a new site
               actions   each screen's slowest actions, and adding and retiring a kiosk, after ten seasons and at a new site
@@ -95,7 +97,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in compare, start, click, render, memory, frames, paper, commands and gray; the evening's bound is 1.2 times its time",
+      "another built checkout to measure in compare, start, click, render, preview, memory, frames, paper, client, commands and gray; the evening's bound is 1.2 times its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())
