@@ -89,7 +89,7 @@ async function serveAndCount({ site, page, call, command, measure, type }: Offic
     return measure(what, () => start().then(() => waitFor('the PDF', () => site.countPrinted(KIOSK) > printedBefore)), LONG);
   };
   const { sale } = await type<BuyResponse>(`buy ${MAX_TICKETS_PER_BUY} ${GAME}`);
-  await call(`Printing, the preview of ${MAX_TICKETS_PER_BUY} tickets`, 'tickets', sale);
+  await call(`Printing, the list of ${MAX_TICKETS_PER_BUY} previews`, 'tickets', sale);
   await print(`Printing, ${MAX_TICKETS_PER_BUY} tickets as a PDF`, () => page.time('print', { sale, printer: null, paper: 'roll80' }));
   await print('Printing, the X report', () => page.time('printShiftReport', 0));
   for (const line of [`payment ${sale} card`, `replace ${sale}`, `void ${sale} --manager`]) await command('Sales', line);

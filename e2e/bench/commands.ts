@@ -107,8 +107,9 @@ export async function measureClient(folder: string, { passes, baseline }: Option
   try {
     await site.start(KIOSK);
     const contenders = [{ command: [process.execPath, '-e', '0'] as Command, checkout: ROOT }, ...ways];
+    const env = { ...process.env, XDG_CACHE_HOME: path.join(folder, 'cache') };
     const measure = (runs: number) =>
-      measureInterleaved(contenders, runs, ({ command, checkout }) => time(() => execute(command, checkout)));
+      measureInterleaved(contenders, runs, ({ command, checkout }) => time(() => execute(command, checkout, env)));
     // The first run fills the code cache.
     await measure(1);
     const [bare, ...results] = await measure(CLIENT_RUNS_PER_PASS * passes);
@@ -122,9 +123,9 @@ export async function measureClient(folder: string, { passes, baseline }: Option
 }
 
 /** Returns the standard output. @throws Error if the command fails, because a refusal is quicker than the work */
-async function execute(command: Command, cwd: string): Promise<string> {
+async function execute(command: Command, cwd: string, env = process.env): Promise<string> {
   // A program resolves relative paths from INIT_CWD, which npm has set to the checkout.
-  const { status, stdout, stderr } = await new TestProcess(command, { cwd, env: { ...process.env, INIT_CWD: cwd } }).finish();
+  const { status, stdout, stderr } = await new TestProcess(command, { cwd, env: { ...env, INIT_CWD: cwd } }).finish();
   if (status !== 0) throw new Error(`${command.join(' ')} ended with ${status}: ${stdout.slice(-1_000)}${stderr}`);
   return stdout;
 }
