@@ -276,7 +276,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
       await expectEntry(`Checked inPresale${MEN}`);
     }
     await scanBarcode(page, secret);
-    await expectVerdict('Already usedChecked in', 'bad');
+    await expectVerdict('Already usedDo not admitChecked in', 'bad');
     await press(page, /^Undo earlier check-in/, 'Undo scan');
     inside -= 1;
     await expectVerdict('UndonePresale', 'wait');
@@ -424,7 +424,7 @@ test('a steward at a cut-off gate, which has slept for a week', NIGHTLY, async (
     await expect(page.getByRole('button', { name: 'Number or name' })).toBeHidden();
     expect(await execute(page, { op: 'admit', ticket: { number: 1 } })).toMatchObject({ reason: 'not_permitted', needs: 'manual' });
     await scanBarcode(page, student);
-    await expect(verdict).toContainText(`Wrong event${MEN}`);
+    await expect(verdict).toContainText(`Wrong eventDo not admit${MEN}`);
     await typeAsScanner(page, '7100001\r', {}, 200);
     await expect(verdict).toContainText(/Ticket not checked.*You may only scan/);
     await auditScreen(page, 'typed-by-steward');

@@ -72,7 +72,7 @@ test(
       await auditScreen(page, 'ready without the list');
       await goToScreen(page, 'Gate');
       await scanBarcode(page, '7100001');
-      await expect(page.getByTestId('verdict')).toContainText('Wrong eventIt is not valid for this event.');
+      await expect(page.getByTestId('verdict')).toContainText('Wrong eventDo not admitIt is not valid for this event.');
       await press(page, /^Wrong event/);
       await expect(page.locator('.gate-row')).toContainText(/The list Students does not admit to .*playoff.*Guest lists/);
       await auditScreen(page, 'refused student');

@@ -393,7 +393,7 @@ test('the guide leads through the story by taps alone, and starts it afresh', EL
   await checkThemes(page, 'slow motion');
   await followGuide('Kiosk 3 leads', page, windows);
   await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
-  await expect(guide).toContainText('A promise reports the open sale');
+  await expect(guide).toContainText('It finds the open sale');
   await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 4, page, buyPage);
   await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
   await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 1, accepted in \d+\.2\.3/);
@@ -444,23 +444,23 @@ test('the guide leads through the story by taps alone, and starts it afresh', EL
   await expectUncovered(firstPage, 'a refusal in a half window');
   await expect(thirdPage.getByTestId('majority-bar')).toContainText(/3 of 5.*[235] leads/);
   await followGuide('The other three', page, windows);
-  await press(thirdPage, 'Later');
   await expectLogsEnd(right, 'ticket 3');
   await expectLogsEnd(left, 'kiosks 1-5');
   await checkThemes(firstPage, 'a half window that is cut off');
   await animation.addFrame('The network splits. Two refuse to sell, and three sell on.', 4, [...right, ...left]);
-  await followGuide('lack that sale', page, windows);
+  await followGuide('on the left lack it', page, windows);
   await expectLogsEnd(windows, 'ticket 3');
   await expect(firstPage.getByTestId('toast')).toBeHidden();
   await animation.addFrame('The network is mended. All five have one log again.', 4, [...left, ...right]);
   await animation.save(info.outputPath('demo.gif'), page);
 
-  await followGuide('can leave', page, windows);
+  await followGuide('for good', page, windows);
   await expectLogsEnd(windows.slice(0, 4), 'kiosks 1-4');
   await expect(guide).toContainText('That was Multi-Paxos');
   await expectCleanLayout(page, 'the end of the guide');
   await press(page, 'Hide the guide');
   await expect(guide).toBeHidden();
+  await expect(page.getByTestId('toast')).toContainText('press Watch and then Guide');
   await press(page, 'Guide', 'Start afresh');
   await page
     .getByRole('dialog')

@@ -122,7 +122,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
       )}
       {foundEvents.length > 0 && !events.some(isToCome) && <EmptyState title={texts.noneToCome} hint={texts.noneHint} />}
       <List>{upcomingEvents.map(renderRow)}</List>
-      <FoldedList title={texts.calledOff(cancelledEvents.length)} items={cancelledEvents} renderRow={renderRow} />
+      <FoldedList isPinned title={texts.calledOff(cancelledEvents.length)} items={cancelledEvents} renderRow={renderRow} />
       <FoldedList title={texts.past(pastEvents.length)} items={pastEvents} renderRow={renderRow} />
       {isImporting && <ImportDialog view={view} onClose={endImport} />}
       {created !== null && prompt === null && <ListsDialog {...created} view={view} onClose={() => setCreated(null)} />}

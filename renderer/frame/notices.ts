@@ -168,7 +168,9 @@ const LEFTOVER_SCREENS: Readonly<Record<Leftover['kind'], Screen>> = {
 
 /** Returns a notice for each thing that is left over. This kiosk's shift is more urgent than the rest, because the next sale goes into it. */
 export function listLeftoverNotices(view: KioskView, show: (screen: Screen) => void): readonly Notice[] {
-  return view.leftovers.map((leftover) => {
+  // The demo opens its shifts by itself, so a visitor has left none open.
+  const leftovers = view.leftovers.filter(({ kind }) => !view.session.demo || kind !== 'shift');
+  return leftovers.map((leftover) => {
     const { what, remedy } = describeLeftover(leftover, view, messages);
     const screen = LEFTOVER_SCREENS[leftover.kind];
     return {

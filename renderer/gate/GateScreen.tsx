@@ -159,7 +159,7 @@ function LastResult({ view, gate }: PartProps) {
   return (
     <Verdict tone="wait" title={idleTitle}>
       <p>{idleText}</p>
-      <DemoCode view={view} />
+      <DemoCode view={view} hasEvents={gate.events.length > 0} />
     </Verdict>
   );
 }

@@ -170,12 +170,15 @@ interface ResponseVerdictProps {
   readonly onNoId?: (() => void) | undefined;
 }
 
-/** Shows the result of a scan. A refusal has one line below its title. Any other has an instruction, the ticket's number and the details. */
+/** Shows the result of a scan. A refusal has a few large words and one line. Any other has an instruction, the ticket's number and the details. */
 export function ResponseVerdict({ response, view, events, isEntry, isRepeat, category, onNoId }: ResponseVerdictProps) {
   const title = isRepeat ? messages.gate.repeated[isEntry ? 'in' : 'out'] : formatVerdictTitle(response);
   if (!response.ok)
     return (
       <Verdict tone={getVerdictTone(response)} title={title}>
+        {isEntry && findRefusalTitle(response.reason) !== null && findUncheckedTitle(response) === null && (
+          <p className="verdict-order">{messages.gate.doNotAdmit}</p>
+        )}
         <p>{isAboutTicket(response) ? summarizeRefusal(response, view, events) : <ErrorText error={refusalError(response)} />}</p>
       </Verdict>
     );

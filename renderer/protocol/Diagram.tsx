@@ -25,7 +25,8 @@ const TONES: Readonly<Partial<Record<TraceEventName, string>>> = {
   disconnected: 'trouble',
 };
 
-const COMMIT_INDEX = /, commit index \d+/;
+/** The parts of a label that the paper's messages don't have. */
+const DETAILS = /, commit index \d+|; votes also to .*|, says kiosk .*/g;
 
 interface DiagramProps {
   readonly rows: readonly Row[];
@@ -133,7 +134,7 @@ const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
       {breakLine}
       <Label centre={(Math.min(...ends) + Math.max(...ends)) / 2} isNote={event.kind !== 'message'}>
         {event.kind === 'message' && <span className="visually-hidden">{texts.arrow(event.from, receivers.join(', '))} </span>}
-        <strong>{type}</strong> <span className="diagram-text">{isBrief ? event.text.replace(COMMIT_INDEX, '') : event.text}</span>
+        <strong>{type}</strong> <span className="diagram-text">{isBrief ? event.text.replace(DETAILS, '') : event.text}</span>
       </Label>
       {event.kind === 'message' && (
         <svg className="diagram-arrows" aria-hidden="true">

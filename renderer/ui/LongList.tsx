@@ -30,11 +30,11 @@ export function LongList<Item>({ items, renderRow, ...props }: LongListProps<Ite
 }
 
 /** A `LongList` that is folded away, and not drawn until it is unfolded. It shows nothing without items. */
-export function FoldedList<Item>({ title, ...props }: LongListProps<Item> & { readonly title: string }) {
+export function FoldedList<Item>({ title, isPinned, ...props }: LongListProps<Item> & { title: string; isPinned?: boolean }) {
   const [wasUnfolded, setWasUnfolded] = useState(false);
   if (props.items.length === 0) return null;
   return (
-    <Fold title={title} onClick={() => setWasUnfolded(true)}>
+    <Fold title={title} data-pinned={isPinned} onClick={() => setWasUnfolded(true)}>
       {wasUnfolded && <LongList {...props} />}
     </Fold>
   );

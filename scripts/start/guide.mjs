@@ -18,10 +18,11 @@ function listFiles(prefix) {
   return readdirSync(demoFolder()).flatMap((name) => (name.startsWith(prefix) ? path.join(demoFolder(), name) : []));
 }
 
-/** Takes back the guide's ticks. Its story begins with three kiosks, so a site that has grown goes on where it was. */
+/** Shows the guide, and takes back its ticks. Its story begins with three kiosks, so a site that has grown goes on where it was. */
 export function resetGuide() {
   const hasGrown = existsSync(path.join(demoFolder(), 'guide-run-grow'));
-  for (const file of [...listFiles('guide-at-'), ...(hasGrown ? [] : listFiles('guide-run-'))]) rmSync(file, { force: true });
+  for (const file of [...listFiles('guide-at-'), ...listFiles('guide-hidden'), ...(hasGrown ? [] : listFiles('guide-run-'))])
+    rmSync(file, { force: true });
 }
 
 /**

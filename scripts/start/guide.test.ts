@@ -31,6 +31,7 @@ it('begins the story again at the next start, unless the site has grown', () => 
   const tick = (...steps: string[]) => steps.map((step) => writeFileSync(tempPath('demo', `guide-run-${step}`), ''));
   tick('buy');
   placeGuide([3]);
+  writeFileSync(tempPath('demo', 'guide-hidden'), '');
   resetGuide();
   expect(listFiles()).toEqual([]);
   tick('buy', 'grow');

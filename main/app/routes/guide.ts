@@ -43,7 +43,7 @@ export class Guide {
     return { version: this.version, isHidden, isHere, isSplit: this.deps.split.isOn, done };
   }
 
-  /** Hides or shows the guide in all windows. That lasts beyond the next `npm start`. */
+  /** Hides or shows the guide until the next `npm start`. */
   setHidden(isHidden: boolean): Promise<void> {
     return isHidden ? this.save('hidden') : rm(this.file('hidden'), { force: true });
   }

@@ -16,14 +16,21 @@ export function CrashDialog({ onClose }: { onClose: () => void }) {
   const { demo } = messages;
   const [isWaiting, setWaiting] = useState(false);
   const canWait = view.isSlowMotion && view.role === 'leader';
+  if (canWait && isWaiting)
+    return (
+      <Dialog title={demo.crashWaitingTitle} onClose={onClose}>
+        <CrashDuringSale role={view.role} />
+        <DialogActions close={messages.common.cancel} />
+      </Dialog>
+    );
   return (
     <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={onClose}>
-      {canWait && isWaiting ? <CrashDuringSale role={view.role} /> : <p>{demo.crashText}</p>}
-      {canWait && !isWaiting && <p>{demo.crashLaterText}</p>}
+      <p>{demo.crashText}</p>
+      {canWait && <p>{demo.crashLaterText}</p>}
       {view.isUnplugged && <p className="dialog-warning">{demo.crashUnplugged}</p>}
       <DialogActions confirm={demo.crash.name} danger onConfirm={crash}>
         {canWait && (
-          <Button kind="primary" disabled={isWaiting} onClick={() => setWaiting(true)}>
+          <Button kind="primary" onClick={() => setWaiting(true)}>
             {demo.crashLater}
           </Button>
         )}

@@ -1,6 +1,7 @@
 import { ArrowRightLeft, CirclePlus, type LucideIcon, Merge, Plug, RotateCw, ScrollText, Split, Ticket, Unplug, Zap } from 'lucide-react';
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
+import { GROWN_MEMBER_COUNT } from '../../../shared/api/guide';
 import { isNonVoter } from '../../../shared/readiness/members';
 import { notify } from '../../api/call';
 import { getCached, onResult, useRoute, useView, windowMode } from '../../api/queries';
@@ -51,6 +52,7 @@ function addKiosk(change: ChangeController): void {
 export function DemoBar({ screen, change }: { screen: Screen; change: ChangeController }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const [isUnplugged, canGrow] = useView((view) => [view.isUnplugged, view.kiosks.some(isNonVoter)] as const);
+  const isGrown = useView(({ memberCount }) => memberCount >= GROWN_MEMBER_COUNT);
   const isSplit = useRoute('guide').data?.isSplit;
   const { demo } = messages;
   const [stoppedKiosks, { onNavigate }] = [useStoppedKiosks(), useNavigation()];
@@ -66,10 +68,10 @@ export function DemoBar({ screen, change }: { screen: Screen; change: ChangeCont
       <Step icon={Ticket} {...demo.sell} onClick={runOn('sell', buy)} />
       <Step icon={ArrowRightLeft} {...demo.protocol} current={screen === 'protocol'} onClick={() => onNavigate('protocol')} />
       <Step icon={ScrollText} {...demo.log} current={screen === 'log'} onClick={runOn('log', () => notify('noteShownLog'))} />
-      {/* Once every kiosk has been added, the same button splits them. */}
+      {/* Once the site has five members, the same button splits them. */}
       {isSplit ? (
         <Step icon={Merge} {...demo.mend} onClick={() => notify('setSplit', 'off')} />
-      ) : isSplit === false && !canGrow ? (
+      ) : isSplit === false && isGrown ? (
         <Step icon={Split} {...demo.split} onClick={() => notify('setSplit', 'on')} />
       ) : (
         <Step icon={CirclePlus} {...demo.kiosks} onClick={canGrow ? runOn('kiosks', () => addKiosk(change)) : undefined} />

@@ -5,6 +5,7 @@ import { notify } from '../../api/call';
 import { useNow } from '../../api/clock';
 import { useRoute, useWholeView } from '../../api/queries';
 import { useStoppedKiosks } from '../../features/cluster/useStoppedKiosks';
+import { toast } from '../../features/feedback/Toast';
 import { ignoreDoubleTap } from '../../input/touch';
 import type { ChangeController } from '../../kiosks/useMembershipChange';
 import { messages } from '../../messages';
@@ -23,6 +24,11 @@ const CLOCK_INTERVAL_MS = 5_000;
 export function Guide({ change }: { change: ChangeController }) {
   const guide = useRoute('guide').data;
   return guide?.isHere && !guide.isHidden ? <ShownGuide {...guide} change={change} /> : null;
+}
+
+function hide(): void {
+  notify('setGuide', 'hidden');
+  toast(messages.guide.hidden, { stays: true });
 }
 
 function ShownGuide({ done, isSplit, change }: GuideView & { change: ChangeController }) {
@@ -59,7 +65,7 @@ function ShownGuide({ done, isSplit, change }: GuideView & { change: ChangeContr
           </Button>
         ))}
       </div>
-      <IconButton kind="quiet" icon={X} label={texts.hide} onClick={() => notify('setGuide', 'hidden')} />
+      <IconButton kind="quiet" icon={X} label={texts.hide} onClick={hide} />
       {isAskingAfresh && (
         <Dialog title={texts.afreshTitle} onClose={() => setAskingAfresh(false)}>
           <p>{texts.afreshText}</p>

@@ -68,7 +68,7 @@ it.each(LANGUAGES)('names only buttons that exist (%s)', (language) => {
   onTestFinished(() => setLanguage('en'));
   const { demo, common, guide } = messages;
   const names = Object.values(demo).flatMap((text) => (typeof text === 'object' && 'name' in text ? text.name : []));
-  const buttons = [...names, ...Object.values(guide.actions), demo.crashLater, common.print, common.done];
+  const buttons = [...names, ...Object.values(guide.actions), demo.crashLater, common.print, common.done, common.later];
   const sentences = Object.values(guide.how).map((text) => (typeof text === 'string' ? text : text(1, 2 as never)));
   const mentions = sentences
     .join(' ')
@@ -82,6 +82,11 @@ it('has kiosk 1 sell, unless it is the one to crash', () => {
   expect(ask('buy', { leader: 1 }).todo).toBe('At kiosk 1, press Buy.');
   expect(ask('rescue', { leader: 1 }).todo).toMatch(/^At kiosk 1, press Crash.*At kiosk 3, press Buy/);
   expect(ask('rescue', { leader: 2 }).todo).toMatch(/^At kiosk 2, press Crash.*At kiosk 1, press Buy/);
+});
+
+it('speaks of an election only while a crash during a sale is being tried', () => {
+  expect(ask('rescue', { missing: [3] }).text).toContain('elect');
+  expect(ask('rescue', { missing: [1] }, { isSlowMotion: false }).todo).toBe('Press Restart below.');
 });
 
 it('has one kiosk after the other crashed, and asks for a sale once the majority is lost', () => {
@@ -103,7 +108,7 @@ it.each(GUIDE_STEPS.filter((step) => step !== 'majority'))('names a button that 
 it('leads through the partition', () => {
   const split = { ids: FIVE, missing: [1, 4], isSplit: true };
   const todos = [ask('split', { ids: FIVE }), ask('split', split), ask('outvote', split), ask('mend', split)].map(({ todo }) => todo);
-  expect(todos.join(' ')).toMatch(/^Press Split.*At kiosk 1, press Buy.*At kiosk 3, press Buy.*Press Mend/);
+  expect(todos.join(' ')).toMatch(/^Press Split.*At kiosk 1, press Buy.*At kiosk 3, press Buy.*press Mend/);
 });
 
 it.each([...GUIDE_STEPS, undefined])('offers to start afresh when %s has nothing left to sell', (step) => {

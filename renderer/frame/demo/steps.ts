@@ -53,7 +53,7 @@ export function describeStep(step: GuideStep | undefined, state: GuideState): In
     case 'show':
       return hasMajority ? { text: how.show(reader) } : bringBack;
     case 'rescue':
-      if (missing.length > 0) return canRestart && hasMajority ? { text: how.again, watches: true } : bringBack;
+      if (missing.length > 0) return canRestart && hasMajority && view.isSlowMotion ? { text: how.again, watches: true } : bringBack;
       return describeRescue(view);
     case 'majority': {
       if (hasMajority) return { text: how.majority(others.at(-1) ?? view.kiosk.id), watches: true };

@@ -275,6 +275,7 @@ export const demo: Catalogue['demo'] = {
     'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',
   crashLater: 'Im Verkauf',
   crashLaterText: '„Im Verkauf“ wartet mit dem Absturz, bis dieser Kiosk den nächsten Verkauf vorgeschlagen hat.',
+  crashWaitingTitle: 'Warten auf den nächsten Verkauf',
   crashWaiting:
     'Jetzt an einem anderen Kiosk „Kaufen“ drücken. Dieser stürzt ab, sobald er sein Accept gesendet hat, und erfährt den Ausgang nicht.',
   crashUnplugged: 'Nach dem Neustart ist dieser Kiosk wieder mit dem Netz verbunden.',

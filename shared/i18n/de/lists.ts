@@ -132,4 +132,5 @@ export const lists: Catalogue['lists'] = {
   erased: (name) => `${name} wurde gelöscht.`,
   places: (count) => `${count} für Listen`,
   demoCode: (code) => `Oder einen Code aus dem Vorverkauf probieren: ${code} tippen und Enter drücken.`,
+  demoGame: (code) => `Danach einen Code des Vorverkaufs probieren: ${code} eingeben und Enter drücken.`,
 };

@@ -22,7 +22,7 @@ export const protocol: Catalogue['protocol'] = {
   folds: {
     repeat: 'Einige Nachrichten wurden wiederholt',
     catchUp: 'Ein Kiosk holt im Protokoll auf',
-    barrier: 'Die neuen Mitglieder bestätigen, dass sie das Protokoll haben',
+    barrier: 'Die Mitglieder bestätigen, dass sie das Protokoll haben',
     lateHeartbeat: 'Ein Lebenszeichen kam verspätet',
   },
   leads: 'führt',
@@ -37,7 +37,7 @@ export const protocol: Catalogue['protocol'] = {
   accepted: 'akzeptiert',
   votes: (kiosks) => `Hier gesehene Stimmen: ${kiosks}`,
   votesHint:
-    'Ein „slot“ ist ein Eintrag; bis zum „commit index“ steht alles fest. Ein „ballot“ ist eine Runde (Zähler.Priorität.Kiosk); die höchste gewinnt. Ein Punkt nennt, wer zugestimmt hat; fremde Stimmen sehen Hauptkiosk und Käufer.',
+    'Ein „slot“ ist ein Eintrag und steht fest, sobald er „chosen“ ist. Ein „ballot“ ist eine Runde (Zähler.Priorität.Kiosk); die höchste gewinnt. Ein Punkt nennt einen Kiosk, dessen Stimme hier ankam.',
   slots: (first, last) => (first === last ? `Eintrag ${first}` : `die Einträge ${first} bis ${last}`),
   say: {
     nothing: 'Noch keine Nachrichten. Sie erscheinen hier, sobald etwas verkauft wird.',
@@ -91,6 +91,7 @@ export const protocol: Catalogue['protocol'] = {
 export const guide: Catalogue['guide'] = {
   title: 'Anleitung',
   hide: 'Anleitung ausblenden',
+  hidden: 'Unter „Zusehen“ holt „Anleitung“ sie zurück.',
   count: (step, steps) => `${step}/${steps}`,
   steps: {
     buy: 'Drei Kassen, ein Bestand',
@@ -110,7 +111,7 @@ export const guide: Catalogue['guide'] = {
   afreshTitle: 'Neu beginnen?',
   afreshText: 'Das löscht die Demo mit all ihren Verkäufen. Die Fenster schließen sich, und drei neue öffnen sich.',
   how: {
-    buy: (seller) => `Alle drei Kioske verkaufen dieselben Tickets, ohne Server.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    buy: (seller) => `Drei Kioske verkaufen aus einem Bestand, ohne Server.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
     show: (at) =>
       `Jeder Kiosk hat den Verkauf im Protokoll, oben im Fenster.\nIm Druckdialog „Drucken“ und dann „Fertig“ drücken. An Kiosk ${at} „Anzeigen“ drücken, für das ganze Protokoll.`,
     slowMotion:
@@ -119,15 +120,14 @@ export const guide: Catalogue['guide'] = {
       `Kiosk ${leader} führt. Er soll mitten in einem Verkauf ausfallen.\nAn Kiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} „Kaufen“ drücken.`,
     election: 'Die Kioske wählen einen Hauptkiosk.\nEinen Moment warten.',
     again:
-      'Die anderen wählen neu. Ein Promise meldet den offenen Verkauf, und der neue Hauptkiosk vollendet ihn.\nOben zusehen. War kein Verkauf offen, „Neustart“ drücken.',
+      'Ist der Hauptkiosk ausgefallen, wählen die anderen nun neu. Der neue findet den offenen Verkauf und vollendet ihn.\nOben zusehen. Geht es nach einer halben Minute nicht weiter, „Neustart“ drücken.',
     majority: (kiosk) =>
       `Der neue Hauptkiosk hat den Verkauf vollendet. Die Kioske verkaufen weiter, solange sie eine Mehrheit sind.\nAn Kiosk ${kiosk} „Absturz“ drücken und bestätigen.`,
-    refuse: (seller) =>
-      `Die Mehrheit fehlt. Wer jetzt verkauft, könnte ein Ticket doppelt verkaufen.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    refuse: (seller) => `Die Mehrheit fehlt, also muss ein Verkauf abgelehnt werden.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
     refuseWithReserve: (seller, event) =>
       `Die Mehrheit fehlt. Ein Kiosk verkauft nun nur seinen Vorrat für ${event}.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
     restartAll:
-      'Er hat abgelehnt. Die abgestürzten Kioske wissen noch alles und holen nach, was sie verpasst haben.\nUnten „Neustart“ drücken.',
+      'Der Verkauf wurde abgelehnt. Die abgestürzten Kioske wissen noch alles und holen nach, was sie verpasst haben.\nUnten „Neustart“ drücken.',
     restart: 'Ein Kiosk läuft nicht.\nUnten „Neustart“ drücken.',
     plugIn: (kiosk) => `Kiosk ${kiosk} ist nicht verbunden.\nIst er vom Netz getrennt, dort „Verbinden“ drücken.`,
     plugInHere: 'Dieser Kiosk ist vom Netz getrennt.\nUnten „Verbinden“ drücken.',
@@ -137,14 +137,13 @@ export const guide: Catalogue['guide'] = {
     growMore: (at) => `Nun stimmen vier Kioske ab.\nAn Kiosk ${at} noch einmal „Erweitern“ drücken.`,
     split: 'Fünf stimmen ab, drei sind also die Mehrheit. Nun werden die Kioske 1 und 4, links, abgetrennt.\nUnten „Teilen“ drücken.',
     minority: (seller) => `Das Netz ist geteilt. Die beiden links sind keine Mehrheit.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
-    outvote: (seller) => `Er hat abgelehnt. Die anderen drei sind eine Mehrheit.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
-    mend: 'Den beiden Protokollen links fehlt dieser Verkauf.\nUnten „Flicken“ drücken und zusehen, wie sie aufholen.',
+    outvote: (seller) => `Links wurde der Verkauf abgelehnt. Die anderen drei sind eine Mehrheit.\nAn Kiosk ${seller} „Kaufen“ drücken.`,
+    mend: 'Das Ticket ist verkauft, fehlt aber in den beiden Protokollen links.\nIm Druckdialog „Später“ drücken. Dann „Flicken“ drücken: Sie holen auf.',
     mendFirst: 'Das Netz ist geteilt.\nGeht es hier nicht weiter, unten „Flicken“ drücken.',
-    retire: (kiosk) =>
-      `Alle fünf haben wieder dasselbe Protokoll. Kiosk ${kiosk} kann durch einen Eintrag ausscheiden.\n„Stilllegen“ drücken.`,
-    end: 'Jede Mehrheit hat weiter verkauft, und kein Ticket doppelt. Eine Saison bringt mehr Spiele, Vorverkauf und Abholung.\n„Saison ergänzen“ oder „Neu beginnen“ drücken.',
+    retire: (kiosk) => `Alle fünf haben wieder dasselbe Protokoll. Nun soll Kiosk ${kiosk} für immer ausscheiden.\n„Stilllegen“ drücken.`,
+    end: 'Der stillgelegte Kiosk verkauft nicht mehr. Jede Mehrheit hat weiter verkauft, und kein Ticket doppelt.\n„Saison ergänzen“ bringt mehr Spiele, Vorverkauf und Abholung.',
     endOfSeason:
-      'Die Saison ist im Verkauf. Ihr zweites Spiel hat einen Vorrat, den auch ein Kiosk ohne Netz verkauft.\nDas ausprobieren, ebenso Abholung und Eingang.',
+      'Die Saison ist im Verkauf, mit Abholung und Eingang. Das zweite Spiel verkauft ein Kiosk auch ohne Netz.\nDazu dieses Spiel wählen, „Trennen“ und dann „Kaufen“ drücken.',
     soldOut: 'Alle Tickets sind verkauft.\n„Neu beginnen“ drücken, für einen neuen Bestand.',
     gamesOver: 'Kein Spiel ist mehr im Verkauf.\n„Neu beginnen“ drücken, für ein neues.',
     tooFew: 'Dieser Schritt braucht fünf Kioske, doch einer ist stillgelegt.\n„Neu beginnen“ drücken.',

@@ -264,6 +264,7 @@ export const demo = {
     'This kills the kiosk like a power cut. Closing its window does the same. No sale is lost, and the others keep selling as long as they have a majority.',
   crashLater: 'Mid-sale',
   crashLaterText: 'Mid-sale puts off the crash until this kiosk has proposed the next sale.',
+  crashWaitingTitle: 'Waiting for the next sale',
   crashWaiting: 'Now press Buy at another kiosk. This one crashes as soon as it has sent its Accept, before it learns the outcome.',
   crashUnplugged: 'When you restart this kiosk, it will be plugged in again.',
   restart: { name: 'Restart', hint: 'after a crash' },

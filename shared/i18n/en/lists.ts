@@ -127,4 +127,5 @@ export const lists = {
   erased: (name: string) => `${name} was erased.`,
   places: (count: string) => `${count} for lists`,
   demoCode: (code: string) => `Or try a code of the online presale: type ${code} and press Enter.`,
+  demoGame: (code: string) => `Then try a code of the online presale: type ${code} and press Enter.`,
 };

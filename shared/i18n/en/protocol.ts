@@ -17,13 +17,13 @@ export const protocol = {
   paused: 'Paused: new messages are not drawn',
   resume: 'Resume',
   diagram: 'Messages that this kiosk sent and received',
-  scope: 'Only its own messages',
+  scope: 'Messages to and from this kiosk',
   housekeeping: 'Housekeeping',
   housekeepingHint: 'Show every message, and what the kiosks do by themselves, such as no-ops, recording prints and taking reserves',
   folds: {
     repeat: 'Some messages were sent again',
     catchUp: 'A kiosk catches up on the log',
-    barrier: 'The new members confirm that they have the log',
+    barrier: 'The members confirm that they have the log',
     lateHeartbeat: 'A heartbeat was late',
   },
   leads: 'leads',
@@ -38,7 +38,7 @@ export const protocol = {
   accepted: 'accepted',
   votes: (kiosks: string) => `Votes seen here: ${kiosks}`,
   votesHint:
-    'A slot is a place in the log. Those up to the commit index are chosen: final. A ballot is a bid to lead (round.priority.kiosk); the highest wins. A dot names a kiosk that voted; the leader and the buyer see others’ votes.',
+    'A slot is a place in the log, and is final once it is chosen. A ballot is a bid to lead (round.priority.kiosk); the highest wins. A dot has the number of a kiosk whose vote was seen here.',
   slots: (first: number, last: number) => (first === last ? `slot ${first}` : `slots ${first} to ${last}`),
   say: {
     nothing: 'No messages yet. They appear here as soon as something is sold.',
@@ -93,6 +93,7 @@ export const protocol = {
 export const guide = {
   title: 'Guide',
   hide: 'Hide the guide',
+  hidden: 'To get the guide back, press Watch and then Guide.',
   count: (step: number, steps: number) => `${step}/${steps}`,
   steps: {
     buy: 'Three sellers, one pool',
@@ -113,7 +114,7 @@ export const guide = {
   afreshText: 'This deletes the demo site with all its sales. The windows close, and three new ones open.',
   /** The first line of each says what is the matter, and the second what to do. */
   how: {
-    buy: (seller: number) => `All three kiosks sell the same tickets, and there is no server.\nAt kiosk ${seller}, press Buy.`,
+    buy: (seller: number) => `Three kiosks sell from one pool of tickets, and there is no server.\nAt kiosk ${seller}, press Buy.`,
     show: (at: number) =>
       `Every kiosk has the sale in its log, at the top of its window.\nIn the print dialog, press Print and then press Done. At kiosk ${at}, press Show for the whole log.`,
     slowMotion: 'Above is how they agreed: the leader sent Accept, and a majority accepted.\nPress Slow down to follow the next sale.',
@@ -121,13 +122,13 @@ export const guide = {
       `Kiosk ${leader} leads. Let it die in the middle of a sale.\nAt kiosk ${leader}, press Crash and then press Mid-sale. At kiosk ${seller}, press Buy.`,
     election: 'The kiosks are electing a leader.\nWait a moment.',
     again:
-      'The others elect a new leader. A promise reports the open sale, and the new leader finishes it.\nWatch above. If no sale was open, press Restart.',
+      'If the leader has died, the others now elect a new one. It finds the open sale, and finishes it.\nWatch above. If this step is not done in half a minute, press Restart.',
     majority: (kiosk: number) =>
       `The new leader has finished the sale. The kiosks sell on as long as they are a majority.\nAt kiosk ${kiosk}, press Crash and then press Crash again.`,
-    refuse: (seller: number) => `The majority is gone. A kiosk that sold now might sell a ticket twice.\nAt kiosk ${seller}, press Buy.`,
+    refuse: (seller: number) => `The majority is gone, so a sale must be refused. Try it.\nAt kiosk ${seller}, press Buy.`,
     refuseWithReserve: (seller: number, event: string) =>
       `The majority is gone. A kiosk now sells only its reserve for “${event}”.\nAt kiosk ${seller}, press Buy.`,
-    restartAll: 'It has refused. The crashed kiosks remember everything, and will fetch what they have missed.\nPress Restart below.',
+    restartAll: 'The sale was refused. The crashed kiosks remember everything, and will fetch what they have missed.\nPress Restart below.',
     restart: 'A kiosk is not running.\nPress Restart below.',
     plugIn: (kiosk: number) => `Kiosk ${kiosk} is not connected.\nIf it is unplugged, press Plug in there.`,
     plugInHere: 'This kiosk is unplugged.\nPress Plug in below.',
@@ -137,13 +138,13 @@ export const guide = {
     growMore: (at: number) => `Four kiosks vote now.\nAt kiosk ${at}, press Add kiosk again.`,
     split: 'Five kiosks vote, so a majority is three. Cut off kiosks 1 and 4, the two on the left.\nPress Split below.',
     minority: (seller: number) => `The network is split. The two on the left are no majority.\nAt kiosk ${seller}, press Buy.`,
-    outvote: (seller: number) => `It has refused. The other three are a majority.\nAt kiosk ${seller}, press Buy.`,
-    mend: 'The two logs on the left lack that sale.\nPress Mend below, and see them catch up.',
+    outvote: (seller: number) => `The sale on the left was refused. The other three are a majority.\nAt kiosk ${seller}, press Buy.`,
+    mend: 'The ticket is sold, but the two logs on the left lack it.\nIn the print dialog, press Later. Then press Mend, and see them catch up.',
     mendFirst: 'The network is split.\nIf this step does not go on, press Mend below.',
-    retire: (kiosk: number) => `All five have the same log again. Kiosk ${kiosk} can leave by an entry in it.\nPress Retire.`,
-    end: 'Any majority kept selling, and no ticket was sold twice. A season brings more games, a presale and will-call.\nPress Add a season, or press Start afresh.',
+    retire: (kiosk: number) => `All five have the same log again. Now take kiosk ${kiosk} out of the site for good.\nPress Retire.`,
+    end: 'The retired kiosk sells no more. Any majority kept selling, and no ticket was sold twice.\nPress Add a season for more games, a presale and will-call.',
     endOfSeason:
-      'The season is on sale. Its second game has a reserve, which even an unplugged kiosk sells.\nTry that, and the tabs Will-call and Gate.',
+      'The season is on sale. See the tabs Will-call and Gate. A kiosk sells the second game even while it is cut off.\nTo try that, choose that game, press Unplug and then press Buy.',
     soldOut: 'Every ticket is sold.\nPress Start afresh for a new pool.',
     gamesOver: 'No game is on sale any more.\nPress Start afresh for a new one.',
     tooFew: 'This step needs five kiosks, and one has been retired.\nPress Start afresh.',
