@@ -44,7 +44,7 @@ export async function startClusters(
 }
 
 /** Returns a function that makes a figure's row next to etcd, and a second one next to the baseline if that was measured. */
-function compareClusters<R>([ours, etcd, baseline]: readonly R[][]) {
+export function compareClusters<R>([ours, etcd, baseline]: readonly R[][]) {
   return (row: Omit<Row, 'samples'>, pick: (result: R) => number): Row[] => [
     { ...row, ...compareSamples('etcd', [ours!, etcd!])(pick) },
     ...(baseline === undefined ? [] : [{ what: row.what, unit: row.unit, ...compareSamples('baseline', [ours!, baseline])(pick) }]),

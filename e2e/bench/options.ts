@@ -23,7 +23,7 @@ Benches and their parts:
                         the 64 with a connection each, and all on one
               network   the same, with a round trip of 10 ms between the nodes of both; needs root
               follower  a sale after a pause, and 64 clients, at a follower among three and five voters, 10 and 30 ms apart; needs root
-              counter   a sale after a pause at a site with clerks and shifts: without windows and with them
+              counter   a sale after a pause, and the work between sales, at a site with clerks and shifts: without windows and with them
               outage    both on loopback, after the leader is killed (--rounds times) or paused (half as often)
               evening   the processor time of a kiosk while clerks sell and print one sale per second
   window      start     the start of a kiosk next to an empty window, --rounds times
