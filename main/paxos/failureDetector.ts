@@ -57,6 +57,8 @@ interface LocalNode {
  */
 export class FailureDetector {
   private readonly neighbours = new Map<NodeId, Neighbour>();
+  /** The values of `neighbours`, which every step asks for several times. */
+  private neighbourList: readonly Neighbour[] = [];
   private readonly roundTrips = new Map<NodeId, RoundTrip>();
   /** The recent rounds, each with its start time and the value of `Health.pausedMs` at that time. */
   private readonly rounds = new Map<number, { readonly at: Millis; readonly pausedMs: Millis }>();
@@ -84,18 +86,23 @@ export class FailureDetector {
       roundTrip,
       lastPong: { round: 0, promised: ZERO_BALLOT },
     });
+    this.neighbourList = [...this.neighbours.values()];
     this.cachedMajority = null;
   }
 
   onDisconnected(node: NodeId): void {
     this.neighbours.delete(node);
+    this.neighbourList = [...this.neighbours.values()];
     this.cachedMajority = null;
   }
 
   onRoundStarted(round: number): void {
     const { now, health } = this.core;
     this.rounds.set(round, { at: now, pausedMs: health.pausedMs });
-    for (const [oldRound, { at }] of this.rounds) if (now - at > ROUND_TRIP_MAX_MS) this.rounds.delete(oldRound);
+    for (const [oldRound, { at }] of this.rounds) {
+      if (now - at <= ROUND_TRIP_MAX_MS) break;
+      this.rounds.delete(oldRound);
+    }
   }
 
   /** Reports whether a round is one of this run, and recent enough for a response to count. */
@@ -143,7 +150,7 @@ export class FailureDetector {
   }
 
   allNeighbours(): readonly Neighbour[] {
-    return [...this.neighbours.values()];
+    return this.neighbourList;
   }
 
   reachableNeighbours(): readonly Neighbour[] {

@@ -23,7 +23,7 @@ export interface Contender {
 export function measureFitness(core: Core): Fitness {
   const { health, log, isSuspended } = core;
   const { overdueMs } = core.claim();
-  const [delay] = (
+  const delay = (
     [
       { cause: 'suspended', ms: isSuspended ? SUSPENDED_DELAY_MS : 0 },
       { cause: 'disk', ms: getOwnVoteMs(core) },
@@ -31,13 +31,13 @@ export function measureFitness(core: Core): Fitness {
       // If no member admits to being slow and the votes are missing all the same, the fault may be this leader's.
       { cause: 'votes', ms: overdueMs > 0 && measureMajorityVoteMs(core) === 0 ? overdueMs : 0 },
     ] as const
-  ).toSorted((a, b) => b.ms - a.ms);
+  ).reduce((longest, other) => (other.ms > longest.ms ? other : longest));
   return {
     behind: core.detector.allNeighbours().some(({ status }) => status !== null && status.commitIndex > log.commitIndex + ALPHA),
     majorityMs: Math.round(measureMajority(core, (neighbour) => measureLinkMs(core, neighbour) + getVoteMs(neighbour), getOwnVoteMs(core))),
     ...(core.isReluctant ? { isReluctant: true } : {}),
     ...(health.wasSlow ? { wasSlow: true } : {}),
-    ...(delay!.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay!.cause, ms: Math.round(delay!.ms) } }),
+    ...(delay.ms < DELAY_MIN_MS ? {} : { delay: { cause: delay.cause, ms: Math.round(delay.ms) } }),
   };
 }
 
@@ -61,6 +61,13 @@ export function compareFitness(a: Fitness, b: Fitness): number {
     compareSpeeds(a, b, 0, 0) ||
     Number(a.isReluctant ?? false) - Number(b.isReluctant ?? false)
   );
+}
+
+const PERFECT: Fitness = { behind: false, majorityMs: 0 };
+
+/** Reports whether no node could be fitter. That is the usual case, in which every tick can spare itself measuring the others. */
+export function isUnbeatable(fitness: Fitness): boolean {
+  return compareFitness(PERFECT, fitness) === 0;
 }
 
 /**

@@ -70,14 +70,19 @@ export class Leader {
       this.skipChosenSlots();
     }
     this.advanceHandOver();
-    const recipients = new Set(proposed.flatMap(({ slot }) => core.electorate(slot).map(({ node }) => node)));
-    this.sendAccepts(recipients, proposed);
-    for (const { slot, learners } of proposed) sendVotesToLearners(core, this.ballot, [slot], learners);
-    for (const node of recipients) this.announcer.onAcceptSent(node);
+    if (proposed.length > 0) this.sendProposals(proposed);
     this.announcer.advance();
     const { commitIndex } = core.log;
     if (this.isIdle) this.stall = null;
     else if (this.stall?.commitIndex !== commitIndex) this.stall = { since: core.health.runningMs, commitIndex };
+  }
+
+  private sendProposals(proposed: readonly InFlight[]): void {
+    const { core } = this;
+    const recipients = new Set(proposed.flatMap(({ slot }) => core.electorate(slot).map(({ node }) => node)));
+    this.sendAccepts(recipients, proposed);
+    for (const { slot, learners } of proposed) sendVotesToLearners(core, this.ballot, [slot], learners);
+    for (const node of recipients) this.announcer.onAcceptSent(node);
   }
 
   /**

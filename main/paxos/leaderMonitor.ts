@@ -3,7 +3,7 @@ import { isMember } from './configurations';
 import type { Core } from './core';
 import { measureLinkMs } from './delays';
 import type { Neighbour } from './failureDetector';
-import { type Contender, compareContenders, compareFitness, type Fitness, measureFitness } from './fitness';
+import { type Contender, compareContenders, compareFitness, type Fitness, isUnbeatable, measureFitness } from './fitness';
 import { type Millis, UNFIT_LEADER_MS } from './timing';
 
 /** Judges whether the cluster needs another leader, and who that should be. A `Follower` then campaigns, and a `Leader` hands over. */
@@ -55,6 +55,7 @@ export class LeaderMonitor {
       majorityMs: Math.max(status.majorityMs, measureLinkMs(this.core, this.core.detector.neighbour(peer.node)!)),
     });
     const leaderFitness = observe({ peer: leader.peer, status: leader.status! });
+    if (isUnbeatable(leaderFitness)) return false;
     const rivals = this.listContenders(this.core.detector.reachableNeighbours()).map(observe);
     if (this.core.isVoter && this.core.detector.reachesMajority()) rivals.push(measureFitness(this.core));
     return rivals.some((rival) => compareFitness(rival, leaderFitness) < 0);
@@ -62,7 +63,7 @@ export class LeaderMonitor {
 
   isOutrankedBy(neighbours: readonly Neighbour[]): boolean {
     const fitness = measureFitness(this.core);
-    return this.listContenders(neighbours).some(({ status }) => compareFitness(status, fitness) < 0);
+    return !isUnbeatable(fitness) && this.listContenders(neighbours).some(({ status }) => compareFitness(status, fitness) < 0);
   }
 
   /** Returns the peer that claims the promised ballot, as leader or candidate. Returns null if there is none or it seems to have failed. */

@@ -33,7 +33,7 @@ export class RoundTrip {
   baseMs: Millis = 0;
   /** Like `baseMs`, but it is high only on a link that is always slow, and not on one that is lossy or congested. */
   latencyMs: Millis = 0;
-  private samples: { readonly at: Millis; ms: Millis }[] = [];
+  private readonly samples: { readonly at: Millis; ms: Millis }[] = [];
   /** When the last steady responses began, and the fastest of them. */
   private steady: { readonly since: Millis; readonly ms: Millis } | null = null;
   /** An estimate from all response times, including the late ones. */
@@ -94,20 +94,23 @@ export class RoundTrip {
     const last = this.samples.at(-1);
     if (last !== undefined && now - last.at < BURST_MS) last.ms = Math.min(last.ms, ms);
     else this.samples.push({ at: now, ms });
-    this.samples = this.samples.filter(({ at }) => now - at < BASE_WINDOW_MS);
+    while (now - this.samples[0]!.at >= BASE_WINDOW_MS) this.samples.shift();
     const latest = this.samples.slice(-STEADY_SAMPLES);
-    const isSteady = latest.every((sample) => sample.ms < STEADY_FACTOR * findFastestMs(latest));
-    if (isSteady) this.steady = { since: latest[0]!.at, ms: findFastestMs(latest) };
+    const latestMs = findFastestMs(latest);
+    const isSteady = latest.every((sample) => sample.ms < STEADY_FACTOR * latestMs);
+    if (isSteady) this.steady = { since: latest[0]!.at, ms: latestMs };
     else if (this.steady !== null && DRAINED_FACTOR * ms < this.steady.ms) this.steady = null;
-    this.baseMs = findFastestMs(this.samples.filter(({ at }) => this.steady === null || at >= this.steady.since));
+    this.baseMs = findFastestMs(this.samples, this.steady?.since);
     // Jitter and pauses delay only some responses. A queue delays them all, and the link was faster before it formed.
-    const keepsMinimum = findFastestMs(latest) < STEADY_FACTOR * findFastestMs(this.samples);
-    this.latencyMs = isSteady || keepsMinimum || this.baseMs <= PLAUSIBLE_LATENCY_MS ? this.baseMs : 0;
+    const keepsMinimum = () => latestMs < STEADY_FACTOR * findFastestMs(this.samples);
+    this.latencyMs = isSteady || this.baseMs <= PLAUSIBLE_LATENCY_MS || keepsMinimum() ? this.baseMs : 0;
   }
 }
 
-function findFastestMs(samples: readonly { readonly ms: Millis }[]): Millis {
-  return Math.min(...samples.map(({ ms }) => ms));
+function findFastestMs(samples: readonly { readonly at: Millis; readonly ms: Millis }[], since = Number.NEGATIVE_INFINITY): Millis {
+  let fastestMs = Number.POSITIVE_INFINITY;
+  for (const { at, ms } of samples) if (at >= since) fastestMs = Math.min(fastestMs, ms);
+  return fastestMs;
 }
 
 /** Adds a sample as TCP does: Jacobson and Karels, "Congestion Avoidance and Control" (SIGCOMM 1988), appendix A. */

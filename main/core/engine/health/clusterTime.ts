@@ -30,9 +30,7 @@ interface Reading {
 /** What the members' clocks show. */
 interface Tally {
   /** The possible clocks, ordered by how many agree with each, most first. Among equals the earlier comes first. */
-  readonly ranked: readonly Offset[];
-  /** Those of them with which the most agree. */
-  readonly mostShown: readonly Offset[];
+  readonly ranked: readonly { readonly offset: Offset; readonly count: number }[];
   /** The time that a majority of the members' clocks show, or null if there is none. */
   readonly majority: Offset | null;
   /** Whether this node knows the clocks of a majority, possible or not. */
@@ -246,12 +244,12 @@ export class ClusterTime {
     const possible = votes.filter((offset) => this.isPossible(offset));
     const countVotes = (offset: Offset) => possible.filter((other) => doClocksAgree(offset, other)).length;
     const isMajority = (count: number) => 2 * count > voters.length;
-    const ranked = possible.toSorted((a, b) => countVotes(b) - countVotes(a) || a - b);
-    const mostVotes = Math.max(0, ...possible.map(countVotes));
+    const ranked = possible
+      .map((offset) => ({ offset, count: countVotes(offset) }))
+      .sort((a, b) => b.count - a.count || a.offset - b.offset);
     return {
       ranked,
-      mostShown: ranked.filter((offset) => countVotes(offset) === mostVotes),
-      majority: isMajority(mostVotes) ? ranked[0]! : null,
+      majority: isMajority(ranked[0]?.count ?? 0) ? ranked[0]!.offset : null,
       hearsMajority: isMajority(votes.length),
     };
   }
@@ -268,7 +266,7 @@ export class ClusterTime {
 
   /** Rule 2. */
   private findConfirmedClock({ ranked }: Tally, confirmed: readonly Offset[]): Offset | null {
-    return ranked.find((offset) => agreesWithAny(offset, confirmed)) ?? null;
+    return ranked.find(({ offset }) => agreesWithAny(offset, confirmed))?.offset ?? null;
   }
 
   /** Rule 3. */
@@ -277,7 +275,8 @@ export class ClusterTime {
   }
 
   /** Rule 4. */
-  private findMostShownTime({ mostShown }: Tally): Offset | null {
+  private findMostShownTime({ ranked }: Tally): Offset | null {
+    const mostShown = ranked.filter(({ count }) => count === ranked[0]!.count).map(({ offset }) => offset);
     const isBehindLog = (offset: Offset) => isClearlyAfter(this.deps.shop().now, offset + this.deps.now());
     return mostShown.find((offset) => !isBehindLog(offset)) ?? mostShown[0] ?? null;
   }

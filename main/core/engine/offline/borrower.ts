@@ -23,6 +23,8 @@ export class Borrower {
   private inFlight: { readonly command: Command; readonly shares: string } | null = null;
   /** The last reserve borrowed since startup, and this kiosk's fair shares (target reserve sizes) at the time of the request. */
   private lastLoan: { readonly reserve: string | null; readonly shares: string } | null = null;
+  /** What `nextCommand` depends on, as it was when there was last nothing to do. Until it changes, the shares need not be worked out again. */
+  private idleState = '';
   private readonly ledger: Ledger;
 
   constructor(
@@ -73,9 +75,11 @@ export class Borrower {
     if (!replica.canPropose || this.writer.durableCount < this.ledger.length) return;
     for (const command of this.ledger.listReportableCommands(MAX_SALES_PER_SETTLE))
       if (!this.deps.forwarder.isSending(command.requestId)) enqueueInput({ type: 'propose', command });
-    if (this.inFlight !== null) return;
+    const state = `${this.deps.shop().applied} ${this.ledger.length} ${this.isStopping}`;
+    if (this.inFlight !== null || state === this.idleState) return;
     const shares = this.fairShares;
     const body = this.nextCommand(shares);
+    this.idleState = body === null ? state : '';
     if (body === null) return;
     const command = createAutomaticCommand(this.deps, body);
     this.inFlight = { command, shares: [...shares].join() };

@@ -110,6 +110,7 @@ export class DivergenceCheck {
    * @param isHeeded says whose hashes may stop this kiosk
    */
   update(isHeeded: (kiosk: KioskId) => boolean): void {
+    if (this.dispute === null && !this.hasMismatch) return;
     const { config, replica, now } = this.deps;
     const { voters } = replica;
     // An accused voter does not count. Its accuser would otherwise be outvoted before it has responded, and both would lose their votes.
@@ -132,6 +133,11 @@ export class DivergenceCheck {
     );
     const isOverdue = this.dispute !== null && now() - this.dispute.since >= DISPUTE_WAIT_MS + 2 * Math.max(...roundTripsMs);
     this.disputedBy = isOverdue ? dissenters.map(({ peer }) => peer.node).sort((a, b) => a - b) : [];
+  }
+
+  private get hasMismatch(): boolean {
+    for (const { differsFrom } of this.logs.values()) if (differsFrom !== null) return true;
+    return false;
   }
 
   private check(log: PeerLog): void {
