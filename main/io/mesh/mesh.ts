@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type { KioskId } from '../../../shared/ballot';
 import { describeIssue } from '../../../shared/domain/site/site';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
@@ -13,6 +14,12 @@ import { RefusalLog, sanitizeForLog, sanitizeTexts } from './refusals';
 import { LINK_REFUSED_EVENT, MESSAGE_BYTES_MAX, MESSAGE_EVENT, RETIRED_GRACE_MS } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
+/** The short messages that every heartbeat and every sale needs. */
+const ROUTINE_TYPES: readonly Message['t'][] = ['ping', 'pong', 'accepted', 'commit'];
+const [firstSchema, ...otherSchemas] = messageSchema.options.map((option) =>
+  ROUTINE_TYPES.includes(option.shape.t.value) ? z.compile(option, { strict: true }) : option,
+);
+const compiledMessageSchema: z.ZodType<Message> = z.discriminatedUnion('t', [firstSchema!, ...otherSchemas]);
 const isRefusalNotice = createQuickCheck(refusalNoticeSchema);
 
 interface Link {
@@ -274,6 +281,7 @@ export class Mesh {
 
 /** Bytes travel in a frame of their own, and the schema keeps them below the limit. */
 export function isTooLarge(message: Message): boolean {
+  if (ROUTINE_TYPES.includes(message.t)) return false;
   if (message.t === 'snapshot-page' || (message.t === 'history-page' && message.slice !== undefined)) return false;
   return Buffer.byteLength(`42${JSON.stringify([MESSAGE_EVENT, message])}`) > MESSAGE_BYTES_MAX;
 }
@@ -281,7 +289,7 @@ export function isTooLarge(message: Message): boolean {
 /** Returns undefined if the schema throws, as it does for bytes in place of a read-only list, or for very many mistakes. */
 function tryParseMessage(value: unknown) {
   try {
-    return messageSchema.safeParse(value);
+    return compiledMessageSchema.safeParse(value);
   } catch {
     return undefined;
   }
@@ -294,5 +302,6 @@ function isKnownType(type: string): type is Message['t'] {
 /** Returns the type of an unvalidated message, for logging. It avoids `String()`, which a crafted object can cause to throw. */
 function messageType(value: unknown): string {
   const type = (value as { readonly t?: unknown } | null | undefined)?.t;
-  return typeof type === 'string' ? sanitizeForLog(type) : 'without a type';
+  if (typeof type !== 'string') return 'without a type';
+  return isKnownType(type) ? type : sanitizeForLog(type);
 }
