@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { type Request, requestSchema } from '../../../shared/api/requests';
 import { SYSTEM_CLERK } from '../../../shared/constants';
 import { OPERATOR } from '../../../shared/domain/clerks/clerks';
@@ -53,8 +52,13 @@ export function resolveTyped<R extends Request>(request: R, { engine: { shop }, 
     ...(op === 'import' && { file: expandHome, codeFile: expandHome }),
     ...(op === 'backups' && { target: expandHome }),
   };
+  let hasChanged = false;
+  const replace = (text: string, meant = text) => {
+    hasChanged ||= meant !== text;
+    return meant;
+  };
   const resolve = (value: unknown, field: string, eventId: string | undefined): unknown => {
-    if (typeof value === 'string') return resolvers[field]?.(value, eventId) ?? value;
+    if (typeof value === 'string') return replace(value, resolvers[field]?.(value, eventId));
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item) => resolve(item, field, eventId));
     const ownEvent = 'event' in value && typeof value.event === 'string' ? event(value.event) : eventId;
@@ -62,7 +66,7 @@ export function resolveTyped<R extends Request>(request: R, { engine: { shop }, 
   };
   let resolved = resolve(request, '', undefined) as R;
   if (resolved.op === 'package' && kind !== 'create')
-    resolved = { ...resolved, action: { ...resolved.action, id: toPackage(resolved.action.id) } };
+    resolved = { ...resolved, action: { ...resolved.action, id: replace(resolved.action.id, toPackage(resolved.action.id)) } };
   // In `match,MATCH`, two ids have become one, which a list may forbid.
-  return isDeepStrictEqual(resolved, request) || requestSchema.safeParse(resolved).success ? resolved : request;
+  return hasChanged && requestSchema.safeParse(resolved).success ? resolved : request;
 }

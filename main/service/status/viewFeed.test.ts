@@ -34,6 +34,18 @@ it('builds one view per interval, however many sales there are, and ends with th
   expect(listener).toHaveBeenLastCalledWith({ version: 5, applied: 4 * VIEW_INTERVAL_MS });
 });
 
+it('builds no second view for a listener that asks for one, but does for whoever asks later', () => {
+  const { state, build, feed, listener } = idleFeed();
+  listener.mockImplementation(() => feed.view);
+  state.applied = 1;
+  feed.scheduleUpdate();
+  vi.runAllTimers();
+  expect(listener).toHaveLastReturnedWith({ version: 2, applied: 1 });
+  expect(build).toHaveBeenCalledOnce();
+  state.applied = 2;
+  expect(feed.view.applied).toBe(2);
+});
+
 it.each([0, FOLLOW_UP_VIEW_MS])('publishes an urgent change after %i ms, and a follow-up only if that was at once', (delayMs) => {
   const { state, feed, listener } = idleFeed();
   feed.scheduleUpdate();

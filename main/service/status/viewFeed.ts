@@ -16,12 +16,14 @@ export class ViewFeed {
   private lastJson = '';
   private version = 0;
   private viewOfRound: KioskView | null = null;
+  /** The view that the listeners are being called with. They get it from `view` too, so that it is built only once. */
+  private viewInDelivery: KioskView | null = null;
 
   constructor(private readonly build: () => Omit<KioskView, 'version'>) {}
 
   /** A freshly built view. It has the version number of the last published view, but may be more recent. */
   get view(): KioskView {
-    return { version: this.version, ...this.build() };
+    return this.viewInDelivery ?? { version: this.version, ...this.build() };
   }
 
   /** Like `view`, but callers in the same round of promises share one, because a thousand requests may be refused at once. */
@@ -60,6 +62,8 @@ export class ViewFeed {
     if (json === this.lastJson) return;
     this.lastJson = json;
     this.version += 1;
-    this.emitter.emit('change', { version: this.version, ...view });
+    this.viewInDelivery = { version: this.version, ...view };
+    this.emitter.emit('change', this.viewInDelivery);
+    this.viewInDelivery = null;
   }
 }

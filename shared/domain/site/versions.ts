@@ -12,5 +12,5 @@ export const LINKED_COMMANDS_VERSION = FIRST_RELEASES.findLastIndex((first) => !
 /** Returns the oldest release that may run a log with a command version, or undefined if this program does not know that version. */
 export function findNeededRelease(commandsVersion: number): string | undefined {
   const first = FIRST_RELEASES[commandsVersion - 1];
-  return first !== undefined && isOlderVersion(first, OLDEST_RELEASE) ? OLDEST_RELEASE : first;
+  return first !== undefined && commandsVersion <= LINKED_COMMANDS_VERSION ? OLDEST_RELEASE : first;
 }
