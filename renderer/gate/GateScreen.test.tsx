@@ -107,7 +107,7 @@ describe('the verdict', () => {
     expect(verdict()).toMatch(text);
     const colour = findAll('.verdict')[0]!.className.replace('verdict verdict-', '');
     expect({ colour, sounds: takeSounds(), row: findAll('.gate-row')[0]!.dataset.tone }).toEqual(SIGNALS[signal]);
-    if (!response.ok) expect(findAll('.verdict p')).toHaveLength(1);
+    if (!response.ok) expect(findAll('.verdict p:not(.verdict-order)')).toHaveLength(1);
     // Only a technical error has a code, and the number of a list's code means nothing to people.
     expect(findAll('.fault-code')).toHaveLength(text.source.includes('still_checking') ? 1 : 0);
     expect(textOf()).not.toContain('791');
