@@ -270,6 +270,11 @@ describe('the cart', () => {
     ['the game is sold out', { events: [{ ...MATCH, remaining: 0 }, CUP] }, 'Sold out: Match Switch to Cup'],
     ['the only game is sold out', { events: [{ ...MATCH, remaining: 0 }] }, 'Sold out: Match Show the events'],
     [
+      'every quota is used up',
+      { events: [{ ...MATCH, categories: MATCH.categories.map((price) => ({ ...price, quota: 1, left: 0 })) }, CUP] },
+      'Sold out: Match Switch to Cup',
+    ],
+    [
       'all games are over',
       { events: [{ ...MATCH, open: false, starts: '2020-01-01T00:00:00Z' }] },
       'There is nothing to sell When you are done, count the drawer and close the shift. Show the shift',

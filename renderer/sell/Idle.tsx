@@ -5,9 +5,9 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { capitalize } from '../ui/format';
-import { type Checkout, listEvents } from './checkout/state';
+import { type Checkout, findSelected, listEvents } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
-import { findDisabledReason, findEventObstacle } from './sellCheck';
+import { type EventObstacle, findDisabledReason, findEventObstacle } from './sellCheck';
 
 export interface IdleProps {
   readonly onNavigate: (screen: 'events' | 'shift') => void;
@@ -20,10 +20,16 @@ interface Matter {
   readonly remedy?: { readonly label: string } & ({ readonly event: string } | { readonly screen: 'events' | 'shift' });
 }
 
+/** An event may have seats left although the quota of each of its prices is used up. */
+function findUsedUpPrices(state: Checkout): EventObstacle | null {
+  const { event } = findSelected(state);
+  return event?.categories.every(({ left }) => left === 0) ? { event, reason: 'sold_out' } : null;
+}
+
 function findMatter(state: Checkout): Matter | null {
   const { view } = state;
   const { result, reserve, sell } = messages;
-  const [reason, obstacle, offline] = [findDisabledReason(state), findEventObstacle(state), isOffline(view)];
+  const [reason, obstacle, offline] = [findDisabledReason(state), findEventObstacle(state) ?? findUsedUpPrices(state), isOffline(view)];
   if (!offline && view.notSellingCause)
     return { title: result.notNow, text: `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.` };
   if (listEvents(state).length === 0) {
@@ -32,7 +38,7 @@ function findMatter(state: Checkout): Matter | null {
   }
   if (offline && countLocalStock(view) === 0) return { title: result.notNow, text: reserve.usedUpText };
   if (obstacle !== null) {
-    const other = listEvents(state).find(canBeSold);
+    const other = listEvents(state).find((event) => canBeSold(event) && event.id !== obstacle.event.id);
     const isElsewhere = obstacle.reason === 'no_reserve' || obstacle.reason === 'none_here';
     return {
       title: sell.disabled[obstacle.reason](obstacle.event.name),

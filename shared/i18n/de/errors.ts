@@ -202,7 +202,7 @@ export const errors: Catalogue['errors'] = {
   link_missing: (kiosk) =>
     `Kiosk ${kiosk} läuft, hat aber keine Verbindung zu diesem Kiosk, sodass ein weiterer Ausfall den Verkauf stoppen kann; prüfen Sie beide Adressen und Firewalls`,
   unplugged: () => 'dieser Kiosk ist vom Netz getrennt; ihn wieder verbinden',
-  unplugged_from: (kiosks) => `das Netz ist geteilt, und dieser Kiosk ist von anderen getrennt (${kiosks}); das Netz flicken`,
+  unplugged_from: () => 'das Netz ist geteilt, und dieser Kiosk erreicht nur einen Teil des Standorts; das Netz flicken',
   cable_only_in_demo: () => 'nur ein Kiosk der Demo lässt sich per Befehl trennen; an einem echten Standort das Netzwerkkabel ziehen',
   no_such_link: (kiosk) => `dieser Kiosk hat keine Verbindung zu Kiosk ${kiosk}; andere Kioske des Standorts nennen, oder keinen für alle`,
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',

@@ -43,7 +43,7 @@ export const errors: MessageFormatters = {
   withheld_unconfirmed: (_id, kiosk, n) =>
     `tickets that kiosk ${kiosk} may have sold are still on sale (${n}); take them off sale under Kiosks, Tickets in doubt`,
   unplugged: () => 'this kiosk is unplugged; plug it in again',
-  unplugged_from: (kiosks) => `the network is split, and this kiosk is cut off from others (${kiosks}); mend it`,
+  unplugged_from: () => 'the network is split, and this kiosk reaches only a part of the site; mend it',
   refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,
   printed: (sale) => `tickets or a receipt of sale ${sale} were sent to print, so it can only be refunded; do that under Sales`,
   may_be_printed: (sale, kiosk) =>
