@@ -171,6 +171,9 @@ describe('a search', () => {
     }
     // Count the row reads. A sale that matches is read twice: once to match it, and once to decode it.
     const readSpy = vi.spyOn(Rows.prototype, 'read');
+    // A search ends its turn by the clock. On this one, a row takes 2 µs on every machine.
+    let earlierReads = 0;
+    vi.spyOn(performance, 'now').mockImplementation(() => (earlierReads + readSpy.mock.calls.length) * 0.002);
     for (const [name, query, count, scannedRows] of [
       ['the newest page', {}, 50, 100],
       ['the oldest ticket', { text: '1' }, 1, SALE_COUNT],
@@ -184,6 +187,7 @@ describe('a search', () => {
       let maxReadsPerTurn = 0;
       const endTurn = () => {
         totalReads += readSpy.mock.calls.length;
+        earlierReads += readSpy.mock.calls.length;
         maxReadsPerTurn = Math.max(maxReadsPerTurn, readSpy.mock.calls.length);
         readSpy.mockClear();
       };
