@@ -43,7 +43,8 @@ it('npm start does not take a site that is not founded yet for one whose game is
   const { events } = (await site.show(1)).state;
   expect(events.map(({ name, keep }) => [name, keep || 0])).toEqual(createSeason(Date.now()).map(({ name, keep }) => [name, keep ?? 0]));
   expect(await readdir(site.siteFolder)).toContain('pass-list.csv');
-  const steps = (await site.checkLogs()).flatMap(({ commands }) => commands).filter(({ op }) => op === 'list');
+  await site.waitForConvergence(THREE_KIOSKS);
+  const steps = (await site.log(1)).flatMap(({ commands }) => commands).filter(({ op }) => op === 'list');
   expect(steps.map(isHousekeeping)).toEqual([true, true, true]);
   const { id, remaining, capacity } = await site.firstEvent(1);
   expect(remaining).toBe(capacity);
