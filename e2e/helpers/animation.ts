@@ -36,9 +36,13 @@ export class Animation {
     if (!this.isRecording) return;
     const clip = await middle.evaluate(() => {
       const bottom = (document.querySelector('.protocol-sentence')!.getBoundingClientRect().bottom + 6) * devicePixelRatio;
+      // The diagram gives up its oldest rows, so that the kiosks' names are in the picture.
+      const diagram = document.querySelector<HTMLElement>('.diagram')!;
+      diagram.style.marginTop = `${(bottom - outerHeight / 2) / devicePixelRatio + 4 - diagram.getBoundingClientRect().top}px`;
       return { x: 0, y: bottom - outerHeight / 2, width: outerWidth, height: outerHeight / 2, scale: 2 };
     });
     this.frames.push({ caption, seconds, windows: await Promise.all([captureWindow(middle, { clip }), captureWindow(left)]) });
+    await middle.locator('.diagram').evaluate((diagram) => diagram.style.removeProperty('margin-top'));
   }
 
   /** Draws the frames in the given page, and writes them as a GIF that loops. */
