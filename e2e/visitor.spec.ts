@@ -298,11 +298,12 @@ test(
     await expectTiled(windows, 1366, 768, 0.81);
     await demoButton(kiosksPage, 'Show').click();
     await expect(kiosksPage.locator('.log-fold').first()).toHaveText(/^Slots \d+ to \d+ were skipped on purpose/);
+    for (let sale = 0; sale < 4; sale += 1) await execute(kiosksPage, { op: 'buy', items: [{ n: 1 }] });
     await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
     await checkThemes(kiosksPage, 'the log in a half window');
     const fifthPage = windows[4]!;
     await sell(fifthPage, 1);
-    await expect(resultPanel(fifthPage)).toContainText('Ticket 1');
+    await expect(resultPanel(fifthPage)).toContainText('Ticket 5');
     // A dialog with entries stays open.
     await printDialog(fifthPage).locator('.preview').click();
     await demoButton(fifthPage, 'Show').click({ force: true });

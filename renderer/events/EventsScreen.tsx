@@ -17,7 +17,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
-import { formatMoney } from '../ui/format';
+import { describeEventDate, formatMoney, joinFacts } from '../ui/format';
 import { List } from '../ui/List';
 import { FoldedList } from '../ui/LongList';
 import { EmptyState, Page } from '../ui/layout';
@@ -60,6 +60,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
   // Postponed events come first, because they wait for the manager.
   upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));
   const cancelledEvents = foundEvents.filter((event) => event.cancelled && !isOver(event, now));
+  const [nextCancelled] = cancelledEvents;
   const pastEvents = foundEvents.filter((event) => isOver(event, now));
   const renderRow = (event: EventState) => (
     <EventRow
@@ -122,7 +123,14 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
       )}
       {foundEvents.length > 0 && !events.some(isToCome) && <EmptyState title={texts.noneToCome} hint={texts.noneHint} />}
       <List>{upcomingEvents.map(renderRow)}</List>
-      <FoldedList isPinned title={texts.calledOff(cancelledEvents.length)} items={cancelledEvents} renderRow={renderRow} />
+      <FoldedList
+        pinned={
+          nextCancelled && joinFacts(nextCancelled.name, nextCancelled.starts && describeEventDate(nextCancelled, view.site.timeZone))
+        }
+        title={texts.calledOff(cancelledEvents.length)}
+        items={cancelledEvents}
+        renderRow={renderRow}
+      />
       <FoldedList title={texts.past(pastEvents.length)} items={pastEvents} renderRow={renderRow} />
       {isImporting && <ImportDialog view={view} onClose={endImport} />}
       {created !== null && prompt === null && <ListsDialog {...created} view={view} onClose={() => setCreated(null)} />}

@@ -29,12 +29,15 @@ export function LongList<Item>({ items, renderRow, ...props }: LongListProps<Ite
   );
 }
 
-/** A `LongList` that is folded away, and not drawn until it is unfolded. It shows nothing without items. */
-export function FoldedList<Item>({ title, isPinned, ...props }: LongListProps<Item> & { title: string; isPinned?: boolean }) {
+/**
+ * A `LongList` that is folded away, and not drawn until it is unfolded. It shows nothing without items.
+ * With `pinned`, the fold has that text as its second line, and stays in sight below a long list.
+ */
+export function FoldedList<Item>({ title, pinned, ...props }: LongListProps<Item> & { title: string; pinned?: string | undefined }) {
   const [wasUnfolded, setWasUnfolded] = useState(false);
   if (props.items.length === 0) return null;
   return (
-    <Fold title={title} data-pinned={isPinned} onClick={() => setWasUnfolded(true)}>
+    <Fold title={title} summary={pinned ?? ''} data-pinned={pinned && true} onClick={() => setWasUnfolded(true)}>
       {wasUnfolded && <LongList {...props} />}
     </Fold>
   );
