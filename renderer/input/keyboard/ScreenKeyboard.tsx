@@ -71,10 +71,15 @@ function editField(field: HTMLInputElement, command: 'insertText' | 'delete', te
   document.execCommand(command, false, text);
 }
 
-/** The layout for typing a code, with all digits and capital letters on one layer. `children` are appended to the bottom row. */
-function CodeKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
-  const letters = messages.keyboard.letters.replace(/[^a-z ]/g, '').toUpperCase();
-  const [digits, topRow, middleRow, bottomRow] = `1234567890 ${letters}`
+interface LayoutProps {
+  readonly field: HTMLInputElement;
+  /** They are appended to the bottom row. */
+  readonly children: ReactNode;
+}
+
+/** Four rows of keys on one layer. `rows` has their characters, with a space after each row. `first` begins the bottom row. */
+function KeyRows({ field, rows, first, children }: LayoutProps & { rows: string; first?: ReactNode }) {
+  const [digits, topRow, middleRow, bottomRow] = rows
     .split(' ')
     .map((row) => [...row].map((name) => <Key key={name} name={name} onPress={() => editField(field, 'insertText', name)} />));
   return (
@@ -86,6 +91,7 @@ function CodeKeys({ field, children }: { field: HTMLInputElement; children: Reac
         <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => editField(field, 'delete')} />
       </div>
       <div>
+        {first}
         {bottomRow}
         {children}
       </div>
@@ -93,27 +99,20 @@ function CodeKeys({ field, children }: { field: HTMLInputElement; children: Reac
   );
 }
 
+/** The layout for typing a code, with all digits and capital letters. */
+function CodeKeys(props: LayoutProps) {
+  return <KeyRows {...props} rows={`1234567890 ${messages.keyboard.letters.replace(/[^a-z ]/g, '').toUpperCase()}`} />;
+}
+
 /** The layout for a field that takes a number or a name, whatever its case. Signs can take the place of the letters. */
-function MixedKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
+function MixedKeys({ field, children }: LayoutProps) {
   const [hasSigns, setHasSigns] = useState(false);
-  const [digits, topRow, middleRow, bottomRow] = `1234567890- ${hasSigns ? SIGNS : messages.keyboard.letters.replace(/[^\p{L} ]/gu, '')}`
-    .split(' ')
-    .map((row) => [...row].map((name) => <Key key={name} name={name} onPress={() => editField(field, 'insertText', name)} />));
+  const rows = `1234567890- ${hasSigns ? SIGNS : messages.keyboard.letters.replace(/[^\p{L} ]/gu, '')}`;
   return (
-    <>
-      <div>{digits}</div>
-      <div>{topRow}</div>
-      <div>
-        {middleRow}
-        <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => editField(field, 'delete')} />
-      </div>
-      <div>
-        <Key name="#+" pressed={hasSigns} onPress={() => setHasSigns(!hasSigns)} />
-        {bottomRow}
-        <Key name={messages.keyboard.space} icon={<Space />} onPress={() => editField(field, 'insertText', ' ')} />
-        {children}
-      </div>
-    </>
+    <KeyRows field={field} rows={rows} first={<Key name="#+" pressed={hasSigns} onPress={() => setHasSigns(!hasSigns)} />}>
+      <Key name={messages.keyboard.space} icon={<Space />} onPress={() => editField(field, 'insertText', ' ')} />
+      {children}
+    </KeyRows>
   );
 }
 
