@@ -92,7 +92,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await submit();
   await expect(resultPanel(page)).toContainText('Change $26.00');
   await keys.activate('Sales');
-  await keys.activate(/2 × .*Sale .*match/s);
+  await keys.activate(/2 × Adult.*Sale \d/s);
   await keys.activate('Print');
   await expect(dialog.getByRole('img')).toHaveCount(2);
   await keys.expectFocus('Print');
