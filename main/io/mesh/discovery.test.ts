@@ -13,6 +13,7 @@ type Announcement = Parameters<typeof encodeAnnouncement>[1];
 
 let ownHost: string;
 let sent: { readonly packet: Buffer; readonly at: number }[];
+let found: Announcement[];
 let receive: (packet: Buffer, host: string) => void;
 const listQueries = () => sent.filter(({ packet }) => isQuery(packet));
 const listResponses = () => sent.map(({ packet }) => packet).filter((packet) => !isQuery(packet));
@@ -20,7 +21,7 @@ const listResponses = () => sent.map(({ packet }) => packet).filter((packet) => 
 /** Starts a kiosk's discovery on a network that exists only in memory. Like a real one, it returns each packet to its sender. */
 beforeEach(() => {
   vi.useFakeTimers();
-  [ownHost, sent] = [SELF.host, []];
+  [ownHost, sent, found] = [SELF.host, [], []];
   const socket = Object.assign(new EventEmitter(), {
     bind: () => {
       queueMicrotask(() => socket.emit('listening'));
@@ -40,7 +41,7 @@ beforeEach(() => {
   vi.spyOn(dgram, 'createSocket').mockReturnValue(socket as dgram.Socket);
   vi.spyOn(os, 'networkInterfaces').mockImplementation(() => ({ eth0: [{ family: 'IPv4', address: ownHost } as os.NetworkInterfaceInfo] }));
   const self = { id: SELF.kiosk, host: SELF.host, port: SELF.port } as KioskSpec;
-  const discovery = new Discovery({ uid: UID, self, onFound() {}, log: expect.unreachable });
+  const discovery = new Discovery({ uid: UID, self, onFound: (address) => found.push(address), log: expect.unreachable });
   onTestFinished(() => discovery.close());
 });
 
@@ -60,6 +61,13 @@ it('announces an empty TXT record, in a packet of its own, because a kiosk reads
   expect(announcement).toHaveLength(240);
   const fields = ['0010', '0001', '00000078', '0001', '00'].join('');
   expect(text!.toString('hex')).toBe(`000084000000000100000000${encodeInstance(UID, SELF).toString('hex')}${fields}`);
+});
+
+it('does not find itself, but finds another machine or port that has its number', async () => {
+  await vi.advanceTimersByTimeAsync(500);
+  const others = [OTHER, { ...SELF, host: OTHER.host }, { ...SELF, port: 7_402 }, { ...SELF, kiosk: 3 }];
+  for (const address of [SELF, ...others]) receive(encodeAnnouncement(UID, address), address.host);
+  expect(found).toEqual(others);
 });
 
 it('names the kiosks that it has heard within a minute, and does not answer a query that names it', async () => {

@@ -3,8 +3,10 @@ import { byDepth, DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { Random } from '../../simulator/random';
 import { loadPatched, type Patch, patch } from '../../simulator/red/patch';
+import { FakeLog } from './testing/fakeLog';
 import { FAULTS, type Fault, Order, type Plan, type Setting } from './testing/order';
-import { installFakeClock } from './testing/station';
+import { EMPTY_SPOOLER, startQueue } from './testing/queue';
+import { advanceBy, drawTicket, installFakeClock, NAME } from './testing/station';
 
 const USUAL: Setting = { printer: 'escpos#1', ticketCount: 3, syncMs: 15, roundTripMs: 90, renderMs: 60, pageMs: 500 };
 const SLOW_DISK: Setting = { ...USUAL, syncMs: 80, roundTripMs: 20, pageMs: 100 };
@@ -36,6 +38,32 @@ it('lets the printer wait for two syncs between tickets, and for no round trip o
   const countSyncs = (ms: number) => Math.round(ms / setting.syncMs);
   expect(countSyncs(first! - setting.roundTripMs - setting.renderMs)).toBe(2);
   expect(pauses.map(countSyncs)).toEqual(Array(7).fill(2));
+});
+
+it.each([
+  [2, [[1, 1], [0]]],
+  [1, [[1], [0]]],
+])('while a ticket of %i prints, only the next of the same sale is claimed, so another sale can be cancelled', async (count, claims) => {
+  const [first, second] = [new FakeLog(count), new FakeLog(1)];
+  second.sale = { ...second.sale, sale: '8.1' };
+  const findLog = (sale: string) => (sale === first.sale.sale ? first : second);
+  const queue = startQueue(first, {
+    receiptSpooler: {
+      ...EMPTY_SPOOLER,
+      tracksJobs: true,
+      printers: async () => [{ name: NAME, label: NAME, isDefault: false, state: 'ready', detail: null }],
+      submit: async () => ({ kind: 'accepted' }),
+      find: async (_, names) => new Map(names.map((name) => [name, { state: 'submitted' }])),
+    },
+    findSale: (sale) => findLog(sale).sale,
+    canPrintOffline: () => true,
+    execute: (request) => findLog(request.sale).execute(request),
+    render: async ({ paper }) => drawTicket(1, 0, paper),
+  });
+  await advanceBy(1_000);
+  for (const { sale } of [first, second]) await queue.add({ sale, clerk: 'ann', printer: NAME, paper: 'roll80' });
+  await advanceBy(1_000);
+  expect([first.item.printed, second.item.printed]).toEqual(claims);
 });
 
 describe.each(SETTINGS)('the rules of printing hold for %s', (_, setting) => {

@@ -96,6 +96,15 @@ describe('a list that takes places', () => {
   });
 });
 
+it('a new list takes a name that is in use only by replacing the list that has it', () => {
+  const create = (name: string, replaces?: string) =>
+    office.execute({ ...fakeList('b', name), action: { kind: 'create', events: ['match'], takesPlaces: true, replaces } });
+  expect(create('Students', LIST.list)).toMatchObject({ reason: 'unknown_list' });
+  for (const replaces of [undefined, fakeList('c', 'Other').list])
+    expect(create('Presale', replaces)).toMatchObject({ said: { code: 'list_exists' } });
+  expect(create('Presale', LIST.list)).toMatchObject({ ok: true });
+});
+
 it('an import that is broken off, or crossed by another, leaves the old list whole', () => {
   importCodes([1, 2]);
   stage([2, 3]);
