@@ -38,6 +38,7 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   });
   slowIt('a queue behind lost packets', () => runGray(1052228330178, narrowLink(false, '30 % loss')));
   slowIt('a queue behind a catch-up', () => runGray(56501537140, narrowLink(true, 'far behind, at 1 Mbit/s')));
+  slowIt('a queue of relayed requests', () => runGray(249369681934, narrowLink(true, 'linked to half of the others')));
   const starvedLeader: Cell = { members: 5, reserves: true, atLeader: true, faults: ['runs 100 ms in 1,500', 'frozen'] };
   slowIt('a starved kiosk is no witness that a frozen one runs', () => runGray(249369682811, starvedLeader));
   it.each(sample(commonFaults.flatMap(withSecond), { all: 3 }).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) =>

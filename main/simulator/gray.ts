@@ -19,6 +19,11 @@ const GRACE_MS = 3_000;
 const RESPONSE_MS = 1_500;
 /** It takes up to this many round trips to measure a link that has become slow, and to elect a leader over it. */
 const ELECTION_ROUND_TRIPS = 6;
+/**
+ * Among three members, these faults can leave a narrow link as the only way between the other two. Each request then crosses it several
+ * times, so a burst queues up whatever the kiosks do. docs/above-paxos.md states that limit, and such a cell gets twice RESPONSE_MS.
+ */
+const NARROW_RELAY: readonly GrayFaultName[] = ['56 kbit/s', 'linked to half of the others'];
 const FAULT_MS = 14_000;
 const LAST_CHECK_MS = 100;
 /** How long a site may take to recover once most of its clocks have been corrected. */
@@ -156,7 +161,8 @@ class GrayRun {
     // If the majority depends on a link that is steadily slow, the kiosk stays online and its round trips are added.
     const roundTripMs = this.mustBeOnline ? 0 : Math.max(...faults.map((fault) => fault.roundTripMs ?? 0));
     this.checkedFrom = site.now + GRACE_MS + ELECTION_ROUND_TRIPS * roundTripMs;
-    this.responseMs = RESPONSE_MS + 2 * roundTripMs;
+    const mayQueue = cell.members === 3 && NARROW_RELAY.every((name) => cell.faults.includes(name));
+    this.responseMs = (mayQueue ? 2 : 1) * RESPONSE_MS + 2 * roundTripMs;
     this.end = site.now + FAULT_MS - this.responseMs;
     site.drawTimeout = () => CLIENT_TIMEOUT_MS;
   }
