@@ -16,7 +16,8 @@ import {
   warningFinding,
 } from './readyChecks';
 
-type TroubleName = 'incidents' | 'frozen' | 'votes' | 'gate';
+/** `doctor` prints these names, and scripts look for them. */
+type TroubleName = 'incidents' | 'heldBack' | 'votes' | 'gate';
 /** `warnings` are those of one kind, oldest first. */
 export type Trouble = Check<TroubleName> | (Check<'warnings'> & { readonly warnings: SiteFacts['warnings'] });
 
@@ -41,7 +42,7 @@ export function listTroubles(site: SiteFacts, now: number, shown: readonly strin
       return { name: 'warnings', state: 'warning', what: counted, remedy: null, warnings: kind };
     }),
     ...when(incidentCount > 0, 'incidents', warningFinding(texts.incidents.notice(incidentCount), troubles.incidentsRemedy)),
-    ...when(frozen.length > 0, 'frozen', warningFinding(troubles.frozen(formatNames(frozen)), texts.ready.reserve.lostRemedy)),
+    ...when(frozen.length > 0, 'heldBack', warningFinding(troubles.frozen(formatNames(frozen)), texts.ready.reserve.lostRemedy)),
     ...when(newcomers.length > 0, 'votes', warningFinding(troubles.awaitsVote(formatIds(newcomers)), troubles.awaitsVoteRemedy)),
     ...when(site.isLogOutdated, 'gate', badFinding(troubles.gateWaits, texts.ready.links.behindRemedy)),
     ...when(site.clockJumpMs !== null, 'gate', badFinding(troubles.gateWaits, troubles.clockJumpRemedy)),

@@ -54,7 +54,7 @@ it("a kiosk's thread that exits is a fatal error", async () => {
 it.each([
   ['is done', 0],
   ['gets a signal', 130],
-  ['loses D-Bus', 1],
+  ['loses D-Bus', 4],
 ])('a tool that %s ends with status %d', async (way, status) => {
   vi.resetModules();
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -6,6 +6,8 @@ import { isSupervised } from './setup/supervisor';
 
 /** The exit status of a tool that a signal has ended. A shell gives the same after Ctrl+C. */
 const INTERRUPTED_STATUS = 130;
+/** The client's status for an unknown outcome. Status 1 would tell a script that nothing was sold. */
+const UNKNOWN_STATUS = 4;
 
 let kioskThread: Worker | undefined;
 let isExiting = false;
@@ -85,15 +87,15 @@ export async function exitAfterTool(run: () => Promise<number>): Promise<void> {
   app.on('before-quit', () => exitApp(INTERRUPTED_STATUS));
   // This is the only event when Electron loses D-Bus.
   app.on('quit', (_event, status) => {
-    if (!isDone && status === 0) exitWithError('the program was ended before it was done: run it again');
+    if (!isDone && status === 0) exitWithError('the program was ended before it was done, so its outcome is unknown', UNKNOWN_STATUS);
   });
   const status = await run();
   isDone = true;
   exitApp(status);
 }
 
-/** Writes a message to stderr and exits with status 1. No dialog is shown, because an open dialog blocks even signal handling. */
-export function exitWithError(message: string): void {
+/** Writes a message to stderr and exits. No dialog is shown, because an open dialog blocks even signal handling. */
+export function exitWithError(message: string, status = 1): void {
   writeLines(process.stderr, message);
-  exitApp(1);
+  exitApp(status);
 }

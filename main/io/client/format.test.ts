@@ -6,7 +6,7 @@ import type { ChangeResponse } from '../../../shared/commands/site/change.format
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { idToDisplayName } from '../../../shared/terminal/parsing';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { formatResponse } from './format';
+import { addEarlierAttempt, formatResponse } from './format';
 import { STATUS, soldResponse } from './testing/service';
 
 const SOLD = soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }) as BuyResponse;
@@ -101,4 +101,9 @@ describe('responses', () => {
       /^kiosk 3 is leader; leader 3, ballot 1.0.1\n.*connected to 1 2\n[^\n]*$/,
     );
   });
+});
+
+it('marks an import that has lost its majority as a possible repeat, and adds nothing to its own message', () => {
+  const refusal = { ok: false, op: 'import', reason: 'no_majority', message: '2 sales are in' } as const;
+  expect(addEarlierAttempt(refusal, 'x')).toEqual({ ...refusal, mayBeRepeat: true });
 });

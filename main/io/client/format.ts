@@ -18,8 +18,9 @@ export function addEarlierAttempt(response: Response, typedId: string | undefine
   if (response.ok) return response;
   const { mayBeRepeat, ...refusal } = response;
   const isUndecided = !isFinal(refusal);
+  if (typedId === undefined || refusal.reason === 'timeout' || !(isUndecided || mayBeRepeat)) return refusal;
   // An import says itself how far it has got.
-  if (typedId === undefined || refusal.reason === 'timeout' || refusal.op === 'import' || !(isUndecided || mayBeRepeat)) return refusal;
+  if (refusal.op === 'import') return { ...refusal, mayBeRepeat: true };
   const advice = isUndecided ? '; to find out, repeat it at a kiosk that has a majority' : '';
   return {
     ...refusal,

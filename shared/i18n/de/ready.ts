@@ -38,7 +38,7 @@ export const ready: Catalogue['ready'] = {
     today: 'Heute',
     unchecked: 'Nicht geprüft',
     incidents: 'Vorfälle',
-    frozen: 'Eingefroren',
+    heldBack: 'Eingefroren',
     votes: 'Stimmen',
     gate: 'Eingang',
     sales: 'Verkauf',

@@ -270,7 +270,8 @@ export const flows = {
     printed: (n: number) => (n === 1 ? '1 printed ticket' : `${n} printed tickets`),
     exits: (n: number) => (n === 1 ? '1 exit' : `${n} exits`),
     undone: (n: number) => (n === 1 ? '1 undone scan' : `${n} undone scans`),
-    shifts: (n: number, total: string) => (n === 1 ? `1 shift with a float of ${total}` : `${n} shifts with floats of ${total}`),
+    shifts: (n: number, total: string) =>
+      n === 1 ? `1 shift with starting cash of ${total}` : `${n} shifts with starting cash of ${total}`,
     damaged: 'Its data are damaged or were changed, so sales may be missing. Check the tickets before you put any back on sale.',
     uncertain: (what: string) =>
       `May have happened just before that kiosk stopped: ${what}. Its data don’t say for sure, so this is only listed in a file, and not entered. Check the list against the drawer and the card terminal.`,

@@ -35,7 +35,7 @@ export const ready = {
     today: 'Today',
     unchecked: 'Not checked',
     incidents: 'Incidents',
-    frozen: 'Recovery',
+    heldBack: 'Recovery',
     votes: 'Votes',
     gate: 'Gate',
     sales: 'Sales',
