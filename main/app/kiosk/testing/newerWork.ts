@@ -40,7 +40,7 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
   await run('shift take-back 2');
   await run('shift drop 20');
   await run('shift close 62 --checks 1042');
-  const { shifts } = (await run('deposits')).waiting as DepositBook['waiting'];
+  const { shifts } = (await site.runJsonCommand(1, 'deposits')).waiting as DepositBook['waiting'];
   const total = (shifts.reduce((sum, shift) => sum + shift.total, 0) / 100).toFixed(2);
   for (const line of [`${total} --bag A1`, 'take-back 1 --reason Wrong bag', `${total} --bag A17`]) await run(`bank ${line}`);
   await run('shift open 50');
