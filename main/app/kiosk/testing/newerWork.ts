@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect } from 'vitest';
+import writeXlsxFile from 'write-excel-file/node';
 import type { LiveSite } from '../../../../e2e/harness/liveSite';
 import type { DepositBook } from '../../../../shared/domain/money/deposit';
 
@@ -14,8 +15,8 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
     expect(response, `${line}: ${response.message}`).toMatchObject({ ok: true });
     return response;
   };
-  const write = async (name: string, text: string) => {
-    await writeFile(path.join(site.folder, name), text);
+  const write = async (name: string, content: string | Buffer) => {
+    await writeFile(path.join(site.folder, name), content);
     return path.join(site.folder, name);
   };
   await run('event create derby --capacity 40 --price adult=12,guest=0 --comp guest --starts 2090-12-12T19:00:00-08:00');
@@ -28,12 +29,22 @@ export async function runNewerWork(site: LiveSite): Promise<void> {
 
   const { sale, tickets } = await run('buy 3 derby --pick-up Müller');
   const handedOver = (tickets as number[]).map((number) => ({ event: 'derby', number }));
-  await site.askUntilOk(1, { op: 'print', sale: sale as string, tickets: handedOver, handOver: true, id: 'hand-over' });
-  await site.askUntilOk(1, { op: 'confirm', sale: sale as string, tickets: handedOver, id: 'handed-over' });
+  // Kiosk 2 hands over the rest.
+  for (const [kiosk, part, after] of [
+    [1, handedOver.slice(0, 1), undefined],
+    [2, handedOver.slice(1), 1],
+  ] as const) {
+    await site.askUntilOk(kiosk, { op: 'print', sale: sale as string, tickets: part, handOver: true, after, id: `hand-over-${kiosk}` });
+    await site.askUntilOk(kiosk, { op: 'confirm', sale: sale as string, tickets: part, id: `handed-over-${kiosk}` });
+  }
   await run(`admit --sale ${sale} --count 2 --event derby`);
   await site.askUntilOk(1, { op: 'paid', sale: sale as string, id: 'paid' });
   await run(`pass-list import ${await write('passes.csv', 'Guest,Tickets,Player\nRosa Delgado,2,Sam Lee\n')} --event derby`);
   await run('list decline presale-1 --events derby');
+  const cards = await writeXlsxFile([['Card'], [{ value: 41_234, format: '"S"0000000' }]]).toBuffer();
+  for (const file of [await write('cards.csv', 'Card\n41234\n'), await write('cards.xlsx', cards)])
+    await run(`list import ${file} --name cards --events derby --yes`);
+  await run('admit S0041234 --event derby');
 
   await run('site --ticket-line No refunds after kick-off');
   await run('shift drop 2');
