@@ -527,7 +527,7 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', NI
   await goToScreen(page, 'Sales');
   await press(page, 'Filters');
   await expect(page.getByRole('option', { name: MEN })).toHaveText(`Postponed · ${MEN}`);
-  await page.getByRole('button', { name: MEN }).click();
+  await page.getByTestId('sales').getByRole('button').first().click();
   await expect(page.getByTestId('sale-details')).toContainText(`${MEN} Postponed`);
   await goToScreen(page, 'Gate');
   await scanBarcode(page, unused);

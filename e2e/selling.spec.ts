@@ -211,6 +211,7 @@ test('the next event is sold first, and a past one only after a manager has reop
   await goToScreen(page, 'Sell');
   await expect(page.getByText('No event is on sale')).toBeVisible();
   await press(page, 'Show the events');
+  await page.getByText('Cancelled events (1)').click();
   await expect(page.getByTestId('event-next')).toBeVisible();
 });
 
