@@ -32,7 +32,7 @@ export type SiteFacts = Pick<
   | 'events'
   | 'warnings'
   | 'incidents'
-  | 'heldBack'
+  | 'frozen'
   | 'isLogOutdated'
   | 'clockJumpMs'
 > & {
