@@ -165,6 +165,9 @@ describe('the last release', () => {
           return (await site.status(1)).leader;
         })
         .toBe(kiosk);
+    // On a busy machine, the Commit is sometimes first, or an election has made the follower the leader.
+    const expectToCountVote = (follower: number, leader: number) =>
+      expect.poll(() => makeLeader(leader).then(() => traceSale(follower))).toEqual({ voters: [leader], isCounted: true });
     for (const kiosk of KIOSKS) {
       const soldBeforeStop = clerk.sold;
       expect(await site.kill(kiosk, 'SIGTERM')).toBe(0);
@@ -181,20 +184,17 @@ describe('the last release', () => {
       await expect.poll(() => site.status(kiosk)).toMatchObject({ version: NEXT_VERSIONS.app, majority: true });
       const { committed } = await site.status(KIOSKS.find((other) => other !== kiosk)!);
       await expect.poll(async () => (await site.status(kiosk)).applied).toBeGreaterThanOrEqual(committed);
-      if (kiosk === 2) {
-        // A new follower learns by itself beside an old one. On a busy machine, the Commit is sometimes first.
-        await makeLeader(1);
-        await expect.poll(() => traceSale(2)).toEqual({ voters: [1], isCounted: true });
-      }
+      // A new follower learns by itself beside an old one.
+      if (kiosk === 2) await expectToCountVote(2, 1);
       if (kiosk !== 1) continue;
       // Now kiosk 1 has the next program, and the others have the old one.
       await makeLeader(1);
       await runOfficeDay(site, 2, 'next-leads');
       // A follower counts the leader's vote and learns by itself, whichever of the two is the old one.
-      await expect.poll(() => traceSale(2)).toEqual({ voters: [1], isCounted: true });
+      await expectToCountVote(2, 1);
       await makeLeader(3);
       await runOfficeDay(site, 1, 'old-leads');
-      await expect.poll(() => traceSale(1)).toEqual({ voters: [3], isCounted: true });
+      await expectToCountVote(1, 3);
       expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
       expect(await finish()).toMatchObject({ ok: false, said: { code: 'not_updated' } });
     }
