@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { access, chmod, copyFile, cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -87,19 +88,22 @@ class Installation {
     await this.running.get(id)!.end();
   }
 
-  /** Sends a command to the kiosk's socket, and returns the final response. */
+  /**
+   * Sends a command to the kiosk's socket, and returns the final response. A site of two stalls whenever one of its kiosks does, so on a
+   * busy machine a command may be refused, or its outcome be unknown. It is then repeated with the same id. Throws at any other refusal.
+   */
   async client(id: number, ...command: readonly string[]): Promise<Response> {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
     const args = [String(id), '--site', path.join(data, '../site.json'), '--data', data, '--json'];
-    // Only the commands that are written to the log take a --timeout option.
-    const timeoutArgs = ['show', 'invite'].includes(command[0]!) ? [] : ['--timeout', String(COMMAND_TIMEOUT_MS)];
+    // Only the commands that are written to the log take these options.
+    const options = ['show', 'invite'].includes(command[0]!) ? [] : ['--timeout', String(COMMAND_TIMEOUT_MS), '--id', randomUUID()];
     const deadline = Date.now() + COMMAND_TIMEOUT_MS;
     for (;;) {
-      const stdout = await runProgram('client', ...args, ...command, ...timeoutArgs).catch(({ stdout }: { stdout: string }) => stdout);
+      const stdout = await runProgram('client', ...args, ...command, ...options).catch(({ stdout }: { stdout: string }) => stdout);
       const response = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Response;
-      // A busy machine may briefly lose the majority. Such a request has certainly had no effect, so it is safe to repeat.
-      const shouldRetry = response.reason === 'no_majority' || response.confirmed === false;
-      if (!shouldRetry || Date.now() > deadline) return response;
+      if (response.ok && response.confirmed !== false) return response;
+      const isTransient = response.ok || response.reason === 'no_majority' || response.reason === 'timeout';
+      if (!isTransient || Date.now() > deadline) throw new Error(`${command.join(' ')} at kiosk ${id}: ${JSON.stringify(response)}`);
     }
   }
 
