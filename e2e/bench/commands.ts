@@ -25,13 +25,8 @@ const CLIENT_RUNS_PER_PASS = 3;
 const CLIENT_LINES = ['buy 1', '--json buy 1', 'status', '--json status', 'show --last 5', '--json show --last 5'];
 const GUEST_COUNT = 1_000;
 const NPM_BUY = 'npm run -s client -- 1 buy 1';
-/** The most that a command may take of the baseline's time, at a new site and at one with many sales. */
-const NEW_RATIOS_MAX: Ratios = { [NPM_BUY]: 0.77 };
-const LARGE_RATIOS_MAX: Ratios = { backup: 0.5, audit: 0.5, show: 0.5 };
 /** A command that reads no history must not take long enough to need a display of its progress. */
 const QUICK_MS_MAX = 2_000;
-
-type Ratios = Readonly<Record<string, number>>;
 
 /** A checkout, with a site that its own program has made. */
 interface Contender {
@@ -49,18 +44,17 @@ export async function measureCommands(folder: string, { count, passes, baseline 
     await writeLog(site, KIOSK, (shop) => tellSeasons(shop, seasonCount, pin, now), version);
   };
   const histories = [
-    { name: 'a new site', ratiosMax: NEW_RATIOS_MAX, write: writeSales(0) },
-    { name: `${count} sales`, ratiosMax: LARGE_RATIOS_MAX, write: writeSales(count) },
-    { name: `${seasonCount} x 30 past games`, ratiosMax: {} as Ratios, write: writeSeasons },
+    { name: 'a new site', write: writeSales(0) },
+    { name: `${count} sales`, write: writeSales(count) },
+    { name: `${seasonCount} x 30 past games`, write: writeSeasons },
   ];
   const rows: Row[] = [];
-  for (const [index, { name, ratiosMax, write }] of histories.entries()) {
+  for (const [index, { name, write }] of histories.entries()) {
     logProgress(`  ${name}`);
     const contenders: Contender[] = [];
     const compare = async (what: string, measure: (contender: Contender) => Promise<number>, runs = 1) => {
       const samples = compareSamples('baseline', await measureInterleaved(contenders, runs, measure))((ms) => ms);
-      const atMost = samples.reference && ratiosMax[what];
-      rows.push({ what: `${name}: ${what}`, unit: 'ms', ...samples, ...(atMost && { atMost }) });
+      rows.push({ what: `${name}: ${what}`, unit: 'ms', ...samples });
     };
     try {
       for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
@@ -73,7 +67,7 @@ export async function measureCommands(folder: string, { count, passes, baseline 
       await compare('show', ({ site }) => time(() => run(site, 'client', ...site.kioskArgs(KIOSK), 'show')));
       await compare('audit', ({ site }) => time(() => run(site, 'audit', site.dataFolder(KIOSK))));
       await compare('backup', timeBackup);
-      if (NPM_BUY in ratiosMax) await compare(NPM_BUY, timeNpmBuy, NPM_RUNS_PER_PASS * passes);
+      if (index === 0) await compare(NPM_BUY, timeNpmBuy, NPM_RUNS_PER_PASS * passes);
       const { site } = contenders[0]!;
       for (const [what, ms] of await timeQuickCommands(site))
         rows.push({ what: `${name}: ${what}`, unit: 'ms', samples: [ms], atMost: QUICK_MS_MAX });

@@ -6,6 +6,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, PERMISSIONS } from '../../shared/constants'
 import type { PinHash } from '../../shared/domain/clerks/clerks';
 import { sumAmounts } from '../../shared/domain/money/deposit';
 import type { ClosedShift } from '../../shared/domain/money/shifts';
+import { supports } from '../../shared/domain/site/features';
 import type { EventSpec } from '../../shared/domain/site/site';
 import type { Story } from '../harness/season';
 import { PRICES } from './site';
@@ -97,7 +98,8 @@ export function* tellSeasons(shop: ShopState, seasonCount: number, pin: PinHash,
         yield* run({ op: 'shift', action: { kind: 'close', shift, counted: shop.shifts.view(shift)!.expected } });
       }
       const { total } = sumAmounts(listUndeposited(shop).map((shift) => toDepositAmounts(shop.shifts.view(shift) as ClosedShift)));
-      yield* run({ op: 'bank', action: { kind: 'make', total, bag: id, covers: shop.applied } });
+      // A baseline's log may be too old for deposits.
+      if (supports(shop, 'deposits')) yield* run({ op: 'bank', action: { kind: 'make', total, bag: id, covers: shop.applied } });
       const guests = unused.filter(({ event }) => event === id);
       yield* run(...guests.map((ticket) => ({ op: 'admit', action: 'in', ...ticket, secret: SECRET, gate: id })));
       unused = unused.filter(({ event }) => event !== id);
