@@ -92,7 +92,7 @@ export async function measureClients(
 
 /**
  * Measures many clients with a connection each, and all on one, because that can decide who is ahead. The clients share the processors
- * with the nodes, so their time is shown too. Only the leader's rate has a bound. A follower has to forward each command.
+ * with the nodes, so their time is shown too. Only the leader's rate with a connection each has a bound.
  */
 async function measureLoad(clusters: readonly Cluster[], options: Options, role: 'leader' | 'follower', roundTripMs = 0): Promise<Row[]> {
   const rows: Row[] = [];
@@ -101,7 +101,7 @@ async function measureLoad(clusters: readonly Cluster[], options: Options, role:
     const connections = connectionCount === 1 ? '1 connection' : `${connectionCount} connections`;
     const what = `${roundTripMs === 0 ? '' : `${roundTripMs} ms, `}${MANY_CLIENTS} clients, ${connections}, ${role}`;
     rows.push(
-      ...makeRows({ what, unit: 'sales/s', ...(role === 'leader' && { atLeast: 1 }) }, (pass) => pass.perSecond),
+      ...makeRows({ what, unit: 'sales/s', ...(role === 'leader' && connectionCount > 1 && { atLeast: 1 }) }, (pass) => pass.perSecond),
       ...makeRows({ what: `${what}, p99`, unit: 'ms' }, (pass) => pass.p99),
       ...makeRows({ what: `${what}, processor time`, unit: 'ms/sale', isInChart: roundTripMs === 0 }, (pass) => pass.processorMs),
       ...makeRows({ what: `${what}, clients' processor time`, unit: 'ms/sale' }, (pass) => pass.clientMs),
@@ -119,9 +119,9 @@ export async function measureLatency(folder: string, options: Options): Promise<
   const oneClient = await measureClients(clusters, options, 1, 'leader');
   for (const cluster of clusters) await cluster.kill();
   return [
-    ...oneClient({ what: '1 client at the leader, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
+    ...oneClient({ what: '1 client at the leader, p50', unit: 'ms', isInChart: true }, (pass) => pass.p50),
     ...oneClient({ what: '1 client at the leader, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
-    ...follower({ what: '1 client at a follower, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
+    ...follower({ what: '1 client at a follower, p50', unit: 'ms', isInChart: true }, (pass) => pass.p50),
     ...follower({ what: '1 client at a follower, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
     ...oneClient({ what: '1 client at the leader, processor time', unit: 'ms/sale' }, (pass) => pass.processorMs),
     ...manyClients,

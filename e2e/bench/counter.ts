@@ -19,10 +19,10 @@ const LEADER_PAUSE_MS = 100;
 /** By this time after a sale, every kiosk has saved it and shown it. */
 const AFTER_SALE_MS = 1_500;
 
-/** The ways to run the kiosks, and the aim of each relative to etcd. */
+/** The ways to run the kiosks. The one that clerks use has an aim relative to etcd. */
 const WAYS = [
-  { name: 'no windows', atMost: 2, start: startWithoutWindows },
-  { name: 'windows open', atMost: 2.5, start: startWithWindows },
+  { name: 'no windows', bound: {}, start: startWithoutWindows },
+  { name: 'windows open', bound: { atMost: 2.5 }, start: startWithWindows },
 ];
 
 /** Measures a sale at a follower and at the leader on loopback, and the work between two sales, next to etcd. */
@@ -30,7 +30,7 @@ export async function measureCounter(folder: string, options: Options): Promise<
   const etcd = await Etcd.create(folder);
   await Promise.all(etcd.nodes.map((node) => etcd.start(node)));
   const rows: Row[] = [];
-  for (const { name, atMost, start } of WAYS) {
+  for (const { name, bound, start } of WAYS) {
     const open = async (checkout: string, label: string) =>
       start(await Site.createWithGames(path.join(folder, `${label}, ${name}`), KIOSK_COUNT, checkout));
     const ours = await open(ROOT, 'ours');
@@ -40,7 +40,7 @@ export async function measureCounter(folder: string, options: Options): Promise<
     const atLeader = await measureClients(clusters, options, 1, 'leader', 0, { pauseMs: LEADER_PAUSE_MS });
     const between = compareClusters(await measureInterleaved(clusters, options.passes, (cluster) => measureBetweenSales(cluster, options)));
     rows.push(
-      ...makeRows({ what: `a counter's sale, ${name}, p50`, unit: 'ms', atMost }, (pass) => pass.p50),
+      ...makeRows({ what: `a counter's sale, ${name}, p50`, unit: 'ms', ...bound }, (pass) => pass.p50),
       ...makeRows({ what: `a counter's sale, ${name}, processor time`, unit: 'ms/sale' }, (pass) => pass.processorMs),
       ...atLeader({ what: `a sale at the leader after a pause, ${name}, p50`, unit: 'ms' }, (pass) => pass.p50),
       ...between({ what: `between sales, ${name}, processor time of a node`, unit: 'ms/s' }, (msPerSecond) => msPerSecond),

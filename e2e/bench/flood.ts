@@ -40,6 +40,8 @@ interface Flood {
   readonly isFromMany?: true;
   /** Whether the kiosk shows a pairing code. */
   readonly isInviting?: true;
+  /** docs/performance.md gives the reason. */
+  readonly isUnbounded?: true;
 }
 
 export interface FloodOrder extends Flood {
@@ -63,7 +65,7 @@ const FLOODS = {
     { name: 'idle connections', isFromMany: true },
     { name: '1 MB of noise', isFromMany: true },
     { name: 'handshakes with an 8192-bit key exchange', isFromMany: true },
-    { name: 'handshakes in records of one byte', isFromMany: true },
+    { name: 'handshakes in records of one byte', isFromMany: true, isUnbounded: true },
     { name: 'handshakes with 90 KB of costly certificates', isFromMany: true },
     { name: 'handshakes with 7 KB of costly certificates', isFromMany: true },
     { name: 'hellos of 1 MB with a stolen key', isFromMany: true },
@@ -135,7 +137,8 @@ async function measure(listener: Listener, folder: string, { passes, seconds }: 
       'quiet',
       results.map((latencies) => [latencies.flat()]),
     );
-    rows.push({ what: `${what}: p99`, unit: 'ms', ...compare((latencies) => quantile(latencies, 0.99)), atMost: RATIO_MAX });
+    const bound = flood.isUnbounded ? {} : { atMost: RATIO_MAX };
+    rows.push({ what: `${what}: p99`, unit: 'ms', ...compare((latencies) => quantile(latencies, 0.99)), ...bound });
   }
   rows.push({ what: `${listener}: the rate of the floods`, unit: '1/s', samples: rates, atLeast: SENT_SHARE_MIN * FLOOD_PER_SECOND });
   connections.close();

@@ -6,10 +6,10 @@ import { MANY_CLIENTS, sell } from './load';
 import type { Options } from './options';
 import type { Row } from './report';
 
-/** The aims among three voters, relative to etcd. Half of its time and twice its rate are the limit. */
+/** The aims among three voters, relative to etcd. Half of its time is the limit. The rate depends on the cores, and has no aim. */
 const AIMS = [
-  { roundTripMs: 30, timeMax: 0.58, rateMin: 1.5 },
-  { roundTripMs: 10, timeMax: 0.7, rateMin: 1.3 },
+  { roundTripMs: 30, timeMax: 0.58 },
+  { roundTripMs: 10, timeMax: 0.7 },
 ];
 /** A clerk's sale finds the links idle, and no earlier Commit on its way. */
 const PAUSE_MS = 100;
@@ -28,17 +28,14 @@ async function measureAmong(voterCount: number, parent: string, options: Options
   // With the delay, one client makes too few sales for V8 to compile a kiosk's code.
   for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 3_000 * options.seconds });
   const rows: Row[] = [];
-  for (const { roundTripMs, timeMax, rateMin } of AIMS) {
+  for (const { roundTripMs, timeMax } of AIMS) {
     network.setRoundTrip(roundTripMs);
     const [what, hasAims] = [`${voterCount} voters, ${roundTripMs} ms, follower`, voterCount === 3];
     const one = await measureClients(clusters, options, 1, 'follower', roundTripMs, { pauseMs: PAUSE_MS });
     const many = await measureClients(clusters, options, MANY_CLIENTS, 'follower', roundTripMs);
     rows.push(
       ...one({ what: `${what}, one sale, p50`, unit: 'ms', ...(hasAims && { atMost: timeMax }) }, (pass) => pass.p50),
-      ...many(
-        { what: `${what}, ${MANY_CLIENTS} clients`, unit: 'sales/s', ...(hasAims && { atLeast: rateMin }) },
-        (pass) => pass.perSecond,
-      ),
+      ...many({ what: `${what}, ${MANY_CLIENTS} clients`, unit: 'sales/s' }, (pass) => pass.perSecond),
     );
   }
   for (const cluster of clusters) await cluster.kill();

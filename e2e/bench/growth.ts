@@ -7,7 +7,7 @@ import { Site } from './site';
 import { logProgress } from './system';
 
 const KIOSK = 1;
-/** The memory and a search have bounds only up to this many sales, because all sales are in memory, and a search may read them all. */
+/** The memory, a search and a restart have bounds only up to this many sales, because each of them grows with the number of sales. */
 const BOUNDED_SALES = 100_000;
 /** The timed searches: the oldest ticket, an unsold ticket, a clerk and an event that have no sales, a sale id, and a request id. */
 const QUERIES = [{ text: '1' }, { text: '999999' }, { clerk: 'nobody' }, { event: 'gala' }, { text: '50.1' }, { text: 'bench:700' }];
@@ -45,7 +45,7 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
       await site.waitForLeader();
       restartsMs.push(Date.now() - startedAt);
     }
-    addRow('restart until it leads, worst', 'ms', [Math.max(...restartsMs)], { atMost: 2_000 });
+    addRow('restart until it leads, worst', 'ms', [Math.max(...restartsMs)], whileSmall(2_000));
     await site.kill();
   }
   return rows;

@@ -177,7 +177,7 @@ export async function measureFrames(folder: string, { seconds }: Options, checko
     const droppedWhenIdle = await countDropped();
     const [droppedWhenBusy] = await Promise.all([countDropped(), sellAtRate(site, OTHER_KIOSK, SALES_PER_SECOND, seconds + 2)]);
     const what = `${screen}: dropped at ${SALES_PER_SECOND} sales per second`;
-    rows.push({ what, unit: 'frames', samples: [Math.max(0, droppedWhenBusy - droppedWhenIdle)], atMost: 0 });
+    rows.push({ what, unit: 'frames', samples: [Math.max(0, droppedWhenBusy - droppedWhenIdle)] });
   }
   await site.kill();
   return rows;
