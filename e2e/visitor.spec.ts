@@ -169,6 +169,12 @@ function letLead(page: Page, kiosk: number, check?: () => Promise<void>): Promis
   }).toPass({ timeout: START_TIMEOUT_MS });
 }
 
+/** Waits until a window refuses sales. For a moment after losing its majority, a kiosk still has a leader, and Buy sends it a sale. */
+async function waitUntilRefusing(page: Page): Promise<void> {
+  await expect.poll(async () => (await call(page, 'view')).notSellingCause?.kind ?? 'selling').toMatch(/^(no_majority|linkError)$/);
+  await expect(page.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');
+}
+
 /** Waits for the welcome. The start script prints it after its own hand-over of the lead, which might undo that of a test. */
 function waitForSetUp(terminal: { text: string }): Promise<void> {
   // These are its last words. The note on a slow start, which comes before it, also mentions Ctrl-C.
@@ -311,6 +317,7 @@ test(
 
     await demoButton(buyPage, 'Unplug').click();
     await expect(buyPage.getByTestId('majority-bar')).toContainText('1 of 5');
+    await waitUntilRefusing(buyPage);
     await demoButton(buyPage, 'Buy').click();
     await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
     await expectUncovered(buyPage, 'a refusal in a half window');
@@ -408,6 +415,7 @@ test('the guide leads through the story by taps alone, and starts it afresh', EL
   await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
 
   await followGuide('as long as they are a majority', page, windows);
+  await waitUntilRefusing(page);
   await followGuide('The majority is gone', page, windows);
   await expect(page.getByTestId('toast')).toHaveText(/^No majority/);
   await expectCleanLayout(page, 'a refused sale');
@@ -440,6 +448,9 @@ test('the guide leads through the story by taps alone, and starts it afresh', EL
 
   await followGuide('a majority is three', page, windows);
   await expect(firstPage.getByTestId('majority-bar')).toContainText('2 of 5');
+  await waitUntilRefusing(firstPage);
+  // The guide names kiosk 4 if it sees that one go first.
+  await expect(guide).toContainText(/no majority.*At kiosk\s1, press Buy/s);
   await followGuide('are no majority', page, windows);
   await expect(firstPage.getByTestId('toast')).toHaveText(/^No majority/);
   await expectUncovered(firstPage, 'a refusal in a half window');
